@@ -174,8 +174,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@linkplain RedisDeployment#overriddenDirectives overridden}. {@link #spec()} and the start read the file, and
      * throw {@link IllegalArgumentException} with file, line and cause if it is missing or invalid.
      *
-     * <p>The start logs one warning if the deployment supplies a login, a command name or a TLS setting that the files
-     * need and lack, or if an option replaces one of their users or logins. The test does not check those.
+     * <p>A file with {@code replicaof} applies only to a replica, and the first file without it then only to the
+     * masters. Logins, permissions, command names and TLS between servers are used as written. The start fails, and
+     * names the lines, if real servers could not replicate or fail over with them.
      *
      * <p>Each version skips the retired directives that its real server skips, such as {@code lua-replicate-commands}.
      * Sentinels skip {@code loadmodule}. The settings of a {@code sentinel.conf} with one master apply to all names
@@ -203,9 +204,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Loads an ACL file on every Redis node. The file is read like a {@link #configFile(Path)} and never written.
      * Clients log in as {@link RedisDeployment#username()}; {@link #password} selects the user with that password.
      *
-     * <p>Replicas and sentinels use {@code masteruser} and {@code masterauth} if you set them, or else the default user
-     * if it may run all commands, or else the added user {@code clusterjar}. Real servers have no such defaults, so the
-     * start logs a warning if a {@link #configFile(Path)} lacks a login that it needs.
+     * <p>Replicas and sentinels log in as their {@link #configFile(Path)} says. Without that file, they use the default
+     * user if it may run all commands, or else the added user {@code clusterjar}.
      */
     public B aclFile(Path file) {
         settings.aclFile(UserFile.of(Objects.requireNonNull(file, "file")));
@@ -231,11 +231,18 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return config("min-replicas-to-write", Integer.toString(replicas));
     }
 
-    /** Sets the password for clients and for replication: {@code requirepass} and {@code masterauth}. */
+    /**
+     * Sets the password for clients and for replication: {@code requirepass} and {@code masterauth}. With a
+     * {@link #configFile(Path)} or an {@link #aclFile(Path)}, the first rule that applies decides:
+     *
+     * <ol>
+     *   <li>If a {@code user} line has this password, clients log in as that user, and nothing else changes.
+     *   <li>If the files give the default user another password, this one replaces it in every line that has it.
+     *   <li>Otherwise it is the password of the default user, and of the replicas and sentinels if they have none.
+     * </ol>
+     */
     public B password(String password) {
-        Objects.requireNonNull(password, "password");
-        parameters.addLiteral("requirepass", password);
-        parameters.addLiteral("masterauth", password);
+        parameters.addPassword(Objects.requireNonNull(password, "password"));
         return self();
     }
 
@@ -506,7 +513,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Reads the configuration files and merges them with the parameters. For a real server of a later release, what the
      * default version refuses is read as the closest version.
      */
-    final NodeSettings.Resolved resolveSettings(boolean hasSentinels) {
+    final NodeSettings.Resolved resolveSettings(boolean clusterMode, boolean hasSentinels) {
         parameters.engine(engine());
         ServerProfile selected = Versions.profileOf(engine().version());
         InitialData data = initialData;
@@ -516,26 +523,30 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                         .filter(closest -> !data.hasFormatOf(selected))
                         .orElse(selected);
         try {
-            return settings.resolve(profile, hasSentinels, storage.disks().directory());
+            return settings.resolve(
+                    profile, clusterMode, hasSentinels, storage.disks().directory());
         } catch (IllegalArgumentException e) {
             ServerProfile closest =
                     RedisServerSpecs.closestToLaterServer(engine()).orElseThrow(() -> e);
-            return settings.resolve(closest, hasSentinels, storage.disks().directory());
+            return settings.resolve(
+                    closest, clusterMode, hasSentinels, storage.disks().directory());
         }
     }
 
     LaunchSpec launchSpec(ClusterLayout shape, boolean clusterMode) {
-        return launchSpec(shape, clusterMode, resolveSettings(false));
+        return launchSpec(shape, clusterMode, resolveSettings(clusterMode, false));
     }
 
     LaunchSpec launchSpec(ClusterLayout shape, boolean clusterMode, NodeSettings.Resolved resolved) {
         int nodes = shape.nodes();
         ServerConfig config = resolved.config();
-        config.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
-        resolved.completeForProduction();
-        applyPersistenceDefaults(resolved);
-        resolved.checkReplication(nodes);
-        resolved.recordUnchecked(shape.replicasPerMaster() > 0);
+        for (NodeSettings.Resolved role : resolved.roles()) {
+            role.config().set(ConfigKey.CLUSTER_ENABLED, clusterMode);
+            role.completeForProduction();
+            applyPersistenceDefaults(role);
+            role.checkReplication(nodes);
+        }
+        resolved.checkFiles(shape, this instanceof EmbeddedSentinelBuilder);
         if (initialData != null) {
             storage.disks().directory().ifPresent(initialData::requireOutsideNodeDirectories);
         }
@@ -550,7 +561,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
             StartChecks.checkBusPorts(nodePorts);
         }
-        List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
+        List<NodeDefinition> definitions = resolved.definitions(shape, nodePorts);
         if (settings.isProduction()) {
             definitions.replaceAll(NodeDefinition::atBindAddress);
         }

@@ -1,7 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.config.CommandRename;
-import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
@@ -15,7 +14,6 @@ import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.settings.SentinelImport;
-import io.clusterjar.internal.settings.UncheckedSentinelSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A builder for {@link EmbeddedSentinel}. This class is not thread-safe.
@@ -169,9 +166,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * Sets a {@code sentinel.conf} option on every sentinel. A per-master option such as {@code parallel-syncs} applies
      * to all masters. Server parameters such as {@code requirepass} are accepted too.
      *
-     * <p>Sentinels authenticate to the nodes with {@code auth-user} and {@code auth-pass}, which default to the nodes'
-     * {@code masteruser} and {@code masterauth}. With {@code auth-pass} alone they use the default user. They
-     * authenticate to each other with {@code sentinel-user} and {@code sentinel-pass}.
+     * <p>Sentinels authenticate to the nodes with {@code auth-user} and {@code auth-pass}. Without a
+     * {@code sentinel.conf}, these default to the nodes' {@code masteruser} and {@code masterauth}. With
+     * {@code auth-pass} alone they use the file's {@code auth-user}, or else the default user. They authenticate to each
+     * other with {@code sentinel-user} and {@code sentinel-pass}.
      *
      * <p>Sentinels report the initial master under its {@code replica-announce-ip}, if it listens there and that is not
      * a loopback IP address. A host name also needs {@code resolve-hostnames} and {@code announce-hostnames}. If
@@ -187,8 +185,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      *       {@code announce-hostnames}.
      * </ul>
      *
-     * <p>Sentinels use the command names that {@code rename-command} defines on the nodes. A
-     * {@code sentinel rename-command} in a {@code configFile} can select another name.
+     * <p>Sentinels use the command names that {@code config("rename-command", ..)} defines on the nodes. If files
+     * configure both nodes and sentinels, a command that the nodes' file renames needs a {@code sentinel rename-command}.
      *
      * @throws IllegalArgumentException if the option is unknown or the value is invalid; some values are validated only
      *     at the start
@@ -257,7 +255,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
 
     @Override
     public DeploymentSpec spec() {
-        NodeSettings.Resolved resolved = resolveSettings(true);
+        NodeSettings.Resolved resolved = resolveSettings(false, true);
         SentinelImport file = resolved.sentinelDirectives(options.keySet(), EmbeddedSentinelBuilder::checkOption);
         List<String> names =
                 !masters.isEmpty() ? masters : file.masterNames().isEmpty() ? List.of("mymaster") : file.masterNames();
@@ -281,16 +279,11 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         for (int i = 0; i < sentinels; i++) {
             ports.add(sentinelPort == 0 ? 0 : sentinelPort + i);
         }
-        ServerConfig sentinelConfig = resolved.sentinelConfig(sentinelParameters);
+        ServerConfig sentinelConfig = resolved.sentinelConfig(sentinelParameters, replicas > 0, sentinels > 1);
         sentinelConfig.imported(sentinelConfig.imported().withOverridden(file.overridden()));
         List<String> lines = new ArrayList<>();
-        UncheckedSentinelSettings unchecked = resolved.uncheckedOfSentinels();
-        names.forEach(name -> lines.addAll(masterLines(name, file, resolved.config(), unchecked)));
-        lines.addAll(globalLines(file, sentinelConfig, unchecked));
-        if (unchecked != null) {
-            unchecked.checkTls(sentinels > 1);
-            sentinelConfig.imported(sentinelConfig.imported().withUnchecked(unchecked.findings()));
-        }
+        names.forEach(name -> lines.addAll(masterLines(name, file, resolved)));
+        lines.addAll(globalLines(file));
         SentinelGroupSpec plan = new SentinelGroupSpec(
                 new SentinelLayout(names, replicas, quorums, lines), sentinelConfig, ports, runsScripts);
         return new DeploymentSpec(false, shape, launch, plan, engine(), null);
@@ -304,22 +297,16 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /** Returns a master's initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
-    private List<String> masterLines(
-            String master,
-            SentinelImport file,
-            ServerConfig nodeConfig,
-            @Nullable UncheckedSentinelSettings unchecked) {
+    private List<String> masterLines(String master, SentinelImport file, NodeSettings.Resolved resolved) {
+        ServerConfig nodeConfig = resolved.config();
         Map<String, String> all = file.options(master);
         all.putAll(options);
-        String password = all.getOrDefault(AUTH_PASS, nodeConfig.decodedText(ConfigKey.MASTERAUTH));
-        String user = all.getOrDefault(
-                AUTH_USER, all.containsKey(AUTH_PASS) ? "" : nodeConfig.decodedText(ConfigKey.MASTERUSER));
-        if (password.isEmpty() && !user.isEmpty() && all.containsKey(AUTH_USER)) {
+        List<String> supplied = file.monitors(master) ? List.of("", "") : resolved.sentinelLogin();
+        String user = all.getOrDefault(AUTH_USER, all.containsKey(AUTH_PASS) ? "" : supplied.get(0));
+        String password = all.getOrDefault(AUTH_PASS, supplied.get(1));
+        if (password.isEmpty() && !user.isEmpty() && options.containsKey(AUTH_USER)) {
             throw new IllegalArgumentException(
                     "auth-user=" + user + " has no effect without a password: set sentinelConfig(\"auth-pass\", ..)");
-        }
-        if (unchecked != null) {
-            unchecked.checkMaster(file, master, user, password, options.keySet());
         }
         List<String> lines = new ArrayList<>();
         all.forEach((name, value) -> {
@@ -341,7 +328,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         for (CommandRename renaming : nodeConfig.commandRenames()) {
             // A command may be renamed more than once.
             String name = CommandRename.nameOf(renaming.from(), nodeConfig.commandRenames());
-            if (!name.isEmpty() && seen.add(renaming.from())) {
+            if (!name.isEmpty() && !file.determinesName(master, renaming.from()) && seen.add(renaming.from())) {
                 lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(name));
             }
         }
@@ -349,23 +336,9 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /** Returns the initial {@code sentinel.conf} lines that do not belong to a master. */
-    private List<String> globalLines(
-            SentinelImport file, ServerConfig sentinelConfig, @Nullable UncheckedSentinelSettings unchecked) {
+    private List<String> globalLines(SentinelImport file) {
         Map<String, String> all = file.globalOptions();
         all.putAll(options);
-        // If a file defines the sentinels' users, masteruser and masterauth hold a login that may use all commands.
-        String password = sentinelConfig.decodedText(ConfigKey.MASTERAUTH);
-        if (sentinelConfig.imported().password() != null && !password.isEmpty() && !all.containsKey("sentinel-pass")) {
-            all.put("sentinel-pass", password);
-            all.put("sentinel-user", sentinelConfig.decodedText(ConfigKey.MASTERUSER));
-        }
-        if (unchecked != null && sentinels > 1) {
-            unchecked.checkPeers(
-                    file,
-                    all.getOrDefault("sentinel-user", ""),
-                    all.getOrDefault("sentinel-pass", sentinelConfig.decodedText(ConfigKey.REQUIREPASS)),
-                    options.keySet());
-        }
         List<String> lines = new ArrayList<>();
         all.forEach((name, value) -> {
             if (GLOBAL_OPTIONS.contains(name)) {

@@ -212,7 +212,7 @@ public final class InProcessConnections implements AutoCloseable {
     private void startSetup(ManagedNode node, InProcessStream link) {
         setupCommands.clear();
         connecting = link;
-        String password = node.kind() == NodeDefinition.Kind.SENTINEL
+        String password = node.kind() == NodeDefinition.Kind.SENTINEL || node.kind() == NodeDefinition.Kind.REDIS
                 ? node.definition().config().password()
                 : launcher.password();
         byte[] auth = node.definition().clientNameOf("AUTH");

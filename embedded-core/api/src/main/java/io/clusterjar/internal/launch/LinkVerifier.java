@@ -1,7 +1,8 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.config.ImportedFiles.Origins;
+import io.clusterjar.engine.config.NodeLogin;
 import io.clusterjar.engine.core.DryRun;
 import io.clusterjar.engine.node.RedisInstance;
 import io.clusterjar.engine.port.net.Address;
@@ -9,24 +10,19 @@ import io.clusterjar.engine.sentinel.monitor.MonitoredInstance;
 import io.clusterjar.engine.sentinel.monitor.MonitoredMaster;
 import io.clusterjar.engine.sentinel.monitor.SentinelStateMachine;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies that replicas and sentinels can use the servers that they connect to. As in Redis, these links are subject
- * to ACL rules and renamed commands. A rejected link retries forever, so waiting for it could only time out. Used at a
- * safepoint.
+ * to ACL rules and renamed commands. A rejected link retries forever, so waiting for it could only time out. With the
+ * user's files, it also verifies what only a failover needs. Used at a safepoint.
  */
 public final class LinkVerifier {
-    private static final String REPLICA_ADVICE =
-            "Set masteruser and masterauth to a user with +psync +replconf +ping, and do not rename these commands";
-    private static final String NODE_ADVICE =
-            "Set sentinelConfig(\"auth-user\", ..) and sentinelConfig(\"auth-pass\", ..) to a user with the"
-                    + " permissions that Sentinel needs, and do not disable its commands";
-    private static final String PEER_ADVICE =
-            "Set sentinelConfig(\"sentinel-user\", ..) and sentinelConfig(\"sentinel-pass\", ..) to a user of the"
-                    + " sentinels, and rename PING and AUTH on the sentinels as on the nodes";
+    private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private LinkVerifier() {}
 
@@ -34,7 +30,7 @@ public final class LinkVerifier {
     public static final class RejectedLinkException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
-        private RejectedLinkException(String message) {
+        RejectedLinkException(String message) {
             super(message);
         }
     }
@@ -45,6 +41,10 @@ public final class LinkVerifier {
      * @throws RejectedLinkException for the first link that is rejected
      */
     public static void verify(List<ManagedNode> nodes) {
+        boolean hasSentinels = false;
+        for (ManagedNode node : nodes) {
+            hasSentinels |= node.kind() == NodeDefinition.Kind.SENTINEL;
+        }
         for (ManagedNode node : nodes) {
             if (node.isDown()) {
                 continue;
@@ -55,58 +55,84 @@ public final class LinkVerifier {
                 Optional<ManagedNode> master =
                         find(nodes, node.redisNode().view().master());
                 if (master.isPresent()) {
-                    verifyReplica(node, master.get());
+                    verifyReplica(node, master.get(), hasSentinels);
                 }
             } else if (node.kind() == NodeDefinition.Kind.PROCESS) {
                 find(nodes, node.status().masterAddress().orElse(null))
                         .ifPresent(master -> verifyProcess(node, master));
             }
         }
+        if (hasSentinels || (!nodes.isEmpty() && isInCluster(nodes.get(0)))) {
+            verifyOtherRoles(nodes, hasSentinels);
+        }
+    }
+
+    /** After a failover, the node of each configuration file can be the master of any other. */
+    private static void verifyOtherRoles(List<ManagedNode> nodes, boolean hasSentinels) {
+        Map<String, ManagedNode> byFiles = new LinkedHashMap<>();
+        for (ManagedNode node : nodes) {
+            if (node.kind() == NodeDefinition.Kind.REDIS && !node.isDown()) {
+                byFiles.putIfAbsent(origins(node).configFiles(), node);
+            }
+        }
+        for (ManagedNode replica : byFiles.values()) {
+            for (ManagedNode master : byFiles.values()) {
+                try {
+                    if (replica != master) {
+                        verifyReplica(replica, master, hasSentinels);
+                    }
+                } catch (RejectedLinkException e) {
+                    throw new RejectedLinkException("After a failover, " + e.getMessage());
+                }
+            }
+        }
     }
 
     /**
-     * Verifies that an embedded node can replicate from {@code master}.
+     * Verifies that an embedded node can replicate from {@code master}. A replica tolerates NOAUTH and NOPERM for its
+     * PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in a cluster, which hides replicas without an
+     * offset from its clients.
      *
      * @throws RejectedLinkException if the master rejects the handshake
      */
     public static void verifyReplica(ManagedNode replica, ManagedNode master) {
+        verifyReplica(replica, master, false);
+    }
+
+    private static void verifyReplica(ManagedNode replica, ManagedNode master, boolean isMonitored) {
         DryRun link = master.redisNode().inspector().dryRun();
-        String error = link.login(masterLogin(replica.redisNode().inspector().config()));
+        List<String> auth = NodeLogin.ofReplica(replica.redisNode().inspector().config());
+        String loginError = link.login(auth);
+        String command = "AUTH";
+        String error = loginError;
         if (error == null) {
-            error = handshakeError(link, replica.definition().config().flag(ConfigKey.CLUSTER_ENABLED));
+            command = "PING";
+            error = link.rejection(command);
+            error = error != null && error.startsWith("ERR") ? error : null;
+        }
+        if (error == null && (isInCluster(replica) || link.rejection("SYNC") != null)) {
+            command = "PSYNC";
+            error = link.rejection(command, "?", "-1");
+        }
+        if (error == null && isMonitored && hasFiles(master)) { // the sentinels would not learn the replica's port
+            command = "REPLCONF";
+            error = link.rejection(command, "listening-port", "0");
         }
         if (error != null) {
-            throw rejected(replica.name() + " cannot replicate from " + master.name(), error, REPLICA_ADVICE);
+            throw new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError)
+                    .exception(error, command);
         }
     }
 
     private static void verifyProcess(ManagedNode replica, ManagedNode master) {
-        String error = ((RedisInstance) master.instance()).replicaRejection();
+        String error = ((RedisInstance) master.instance())
+                .replicaRejection(replica.definition().config());
         if (error != null) {
-            throw rejected(replica.name() + " cannot replicate from " + master.name(), error, REPLICA_ADVICE);
+            List<String> auth = NodeLogin.ofReplica(replica.definition().config());
+            String loginError = auth.isEmpty() || error.startsWith("NOPERM") ? null : error;
+            throw new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError)
+                    .exception(error, "PSYNC");
         }
-    }
-
-    private static List<String> masterLogin(ServerConfig config) {
-        String user = config.text(ConfigKey.MASTERUSER);
-        String password = config.text(ConfigKey.MASTERAUTH);
-        if (password.isEmpty()) {
-            return List.of();
-        }
-        return user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
-    }
-
-    /**
-     * A replica tolerates NOAUTH and NOPERM for its PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in
-     * a cluster, which hides replicas without an offset from its clients.
-     */
-    private static @Nullable String handshakeError(DryRun link, boolean inCluster) {
-        String ping = link.rejection("PING");
-        if (ping != null && ping.startsWith("ERR")) {
-            return ping;
-        }
-        String psync = link.rejection("PSYNC", "?", "-1");
-        return inCluster || link.rejection("SYNC") != null ? psync : null;
     }
 
     private static void verifySentinel(ManagedNode sentinel, List<ManagedNode> nodes) {
@@ -129,16 +155,56 @@ public final class LinkVerifier {
         DryRun link = isPeer
                 ? server.sentinel().dryRun()
                 : server.redisNode().inspector().dryRun();
-        String loginError = link.login(sentinel.sentinel().stateMachine().authCommand(instance));
-        for (String command : isPeer ? List.of("PING") : List.of("PING", "INFO")) {
-            String error = link.rejection(instance.master().renamed(command));
+        MonitoredMaster master = instance.master();
+        List<String> auth = sentinel.sentinel().stateMachine().authCommand(instance);
+        String loginError = link.login(auth);
+        List<String> requests = new ArrayList<>(isPeer ? List.of("PING") : List.of("PING", "INFO"));
+        if (hasFiles(sentinel) || hasFiles(server)) {
+            requests.addAll(
+                    isPeer ? List.of("SENTINEL is-master-down-by-addr ip port epoch id") : forFailover(link, master));
+        }
+        for (String request : requests) {
+            String error = rejection(link, master, request);
             if (error != null) {
-                throw rejected(
-                        sentinel.name() + " cannot monitor " + server.name(),
-                        loginError == null ? error : loginError + "\", then \"" + error,
-                        isPeer ? PEER_ADVICE : NODE_ADVICE);
+                RejectedLink.Kind kind = isPeer ? RejectedLink.Kind.PEER : RejectedLink.Kind.MONITORING;
+                throw new RejectedLink(kind, sentinel, server, master.name(), auth, loginError)
+                        .exception(error, request.split(" ", -1));
             }
         }
+    }
+
+    /** Returns the requests with which sentinels find each other and promote a replica. */
+    private static List<String> forFailover(DryRun link, MonitoredMaster master) {
+        List<String> requests = new ArrayList<>();
+        if (!master.sentinels().isEmpty()) {
+            requests.add("SUBSCRIBE " + HELLO_CHANNEL);
+            requests.add("PUBLISH " + HELLO_CHANNEL + " message");
+        }
+        if (!master.replicas().isEmpty()) {
+            requests.add("SLAVEOF NO ONE");
+            if (rejection(link, master, "MULTI") == null) { // only in a transaction does one error discard the rest
+                requests.addAll(List.of("CONFIG REWRITE", "CLIENT KILL TYPE normal", "EXEC"));
+            }
+        }
+        return requests;
+    }
+
+    private static @Nullable String rejection(DryRun link, MonitoredMaster master, String request) {
+        String[] words = request.split(" ", -1);
+        words[0] = master.renamed(words[0]);
+        return link.rejection(words);
+    }
+
+    private static boolean isInCluster(ManagedNode node) {
+        return node.definition().config().flag(ConfigKey.CLUSTER_ENABLED);
+    }
+
+    private static boolean hasFiles(ManagedNode server) {
+        return !origins(server).lines().isEmpty();
+    }
+
+    private static Origins origins(ManagedNode server) {
+        return server.definition().config().imported().origins();
     }
 
     private static Optional<ManagedNode> find(List<ManagedNode> nodes, @Nullable Address address) {
@@ -148,9 +214,5 @@ public final class LinkVerifier {
             }
         }
         return Optional.empty();
-    }
-
-    private static RejectedLinkException rejected(String link, String error, String advice) {
-        return new RejectedLinkException(link + ", which replies \"" + error + "\". " + advice);
     }
 }

@@ -244,11 +244,11 @@ final class ManagedProcess {
         }
     }
 
-    /** Returns the error with which the server rejects a replica that has its own {@code masterauth}, or null. */
+    /** Returns the error with which the server rejects a replica that has this configuration, or null. */
     @Nullable
-    String replicaRejection() {
-        String user = config.decodedText(ConfigKey.MASTERUSER);
-        String password = config.decodedText(ConfigKey.MASTERAUTH);
+    String replicaRejection(ServerConfig login) {
+        String user = login.decodedText(ConfigKey.MASTERUSER);
+        String password = login.decodedText(ConfigKey.MASTERAUTH);
         try (SocketConnection replica =
                 ServerController.connect(new Address(HOST, clientPort), List.of(), REPLY_TIMEOUT_MS)) {
             if (password.isEmpty()) {

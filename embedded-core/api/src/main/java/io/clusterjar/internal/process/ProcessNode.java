@@ -309,8 +309,8 @@ final class ProcessNode extends RemoteNode {
     }
 
     @Override
-    public @Nullable String replicaRejection() {
-        return server.replicaRejection();
+    public @Nullable String replicaRejection(ServerConfig replica) {
+        return server.replicaRejection(replica);
     }
 
     @Override

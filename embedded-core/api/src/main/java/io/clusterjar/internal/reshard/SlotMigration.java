@@ -2,6 +2,7 @@ package io.clusterjar.internal.reshard;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.engine.config.NodeLogin;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.deployment.Server;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class SlotMigration {
         return setSlot(source, "MIGRATING", target);
     }
 
-    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
+    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials. */
     public static byte[][] migrateCommand(Server target, List<byte[]> keys) {
         return migrateCommands(target, List.of(keys)).get(0);
     }
@@ -84,10 +85,11 @@ public final class SlotMigration {
                 "",
                 "0");
         add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
-        String password = target.managedNode().initialParameter("masterauth");
-        String user = target.managedNode().initialParameter("masteruser");
-        if (!password.isEmpty()) {
-            add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
+        List<String> auth =
+                NodeLogin.ofOperator(target.managedNode().definition().config());
+        if (!auth.isEmpty()) {
+            add(args, auth.size() == 2 ? "AUTH" : "AUTH2");
+            auth.subList(1, auth.size()).forEach(word -> args.add(Bytes.latin1(word)));
         }
         add(args, "KEYS");
         return args.toArray(byte[][]::new);

@@ -1,6 +1,8 @@
 package io.clusterjar.internal.settings;
 
-import io.clusterjar.engine.acl.AclSyntax;
+import io.clusterjar.engine.acl.AclSelector;
+import io.clusterjar.engine.acl.User;
+import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.RedisConfParser.Line;
@@ -11,108 +13,221 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the user's ACL file, and chooses the credentials of replicas and of the deployment's clients.
+ * Applies the user's ACL file and the builder's password, and chooses the logins that no loaded file determines.
  *
- * <p>Both use the default user if they can. Production files often disable or restrict that user, or contain only
+ * <p>Those use the default user if they can. Production files often disable or restrict that user, or contain only
  * password hashes. The user {@value #USER} is then added. Its password is derived from the rules, so that equal files
  * give equal specifications and equal simulations. In production it is random instead, and never leaves the process.
- * All strings here are byte strings.
+ * All strings here are byte strings. Used by one thread.
  */
 final class AclImport {
     private static final String USER = "clusterjar";
     private static final String ALL = " ~* &* +@all";
-    private static final String DEFAULT = "default";
 
     /** Credentials. The name of the default user is empty. */
-    private record Login(String user, String password) {}
+    record Login(String user, String password) {
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return "Login[user=" + user + "]";
+        }
+    }
 
-    private AclImport() {}
+    private final ServerConfig config;
+    private final @Nullable UserFile file;
+    private final List<String> lines = new ArrayList<>();
+    /** The users that the files define, as opposed to the builder. */
+    private final List<String> namesInFiles;
+
+    private DefinedUsers users;
+    private @Nullable Login selected;
+    private @Nullable Login added;
+    private boolean production;
 
     /**
-     * Sets the users and credentials in {@code config}.
-     *
      * @param file null if the users are those of {@code user} directives
-     * @param hasExplicitPassword true if the builder sets {@code requirepass}, which then selects the clients' user
-     * @param production true to leave {@code masterauth} alone, because the master is not a node of this deployment
-     * @return the enabled users who need no password
+     * @param directives the number of such directives in the files
      */
-    static List<String> apply(
-            ServerConfig config,
-            @Nullable UserFile file,
-            boolean hasExplicitPassword,
-            ModuleFilter modules,
-            boolean production) {
-        if (file == null && !config.text(ConfigKey.ACLFILE).isEmpty()) {
-            return List.of(); // config("aclfile", ..) names a file that each node looks up
+    AclImport(ServerConfig config, @Nullable UserFile file, int directives, ModuleFilter modules) {
+        this.config = config;
+        this.file = file;
+        if (file == null) {
+            config.users().forEach(user -> lines.add("user " + user));
+        } else {
+            List<String> written = ConfigFile.text(file).lines();
+            checkStructure(file, written);
+            for (String text : written) {
+                Line line = new Line(file.toString(), lines.size() + 1, text);
+                lines.add(modules.withoutModuleRules(line).text());
+            }
         }
+        users = new DefinedUsers(lines, file == null, config);
+        namesInFiles = users.names().stream()
+                .limit(file == null ? directives : lines.size())
+                .toList();
+    }
+
+    /** Applies {@code requirepass} on an edge machine, where an ACL file never disables it. */
+    void applyInProduction(boolean isExplicit) {
+        production = true;
         String required = config.text(ConfigKey.REQUIREPASS);
-        List<String> lines = new ArrayList<>(
-                file == null
-                        ? config.users().stream().map(user -> "user " + user).toList()
-                        : ConfigFile.text(file).lines());
-        if (file != null) {
-            checkStructure(file, lines);
-            for (int i = 0; i < lines.size(); i++) {
-                lines.set(
-                        i,
-                        modules.withoutModuleRules(new Line(file.toString(), i + 1, lines.get(i)))
-                                .text());
-            }
+        if (!users.names().contains(Users.DEFAULT)) {
+            protectDefaultUser(required);
+        } else if (isExplicit
+                && file != null
+                && !required.isEmpty()
+                && users.withPassword(Users.DEFAULT, required) == null) {
+            throw new IllegalArgumentException(
+                    "password would have no effect, because " + file + " defines the default user. Remove one");
         }
-        Map<String, UserRules> users = parse(lines, file == null);
-        boolean selects = hasExplicitPassword && file != null && !required.isEmpty();
-        Login selected = selects && !production ? loginWith(required, users) : null;
-        UserRules defaultUser = users.get(DEFAULT);
-        if (defaultUser == null) {
-            boolean isOpen = required.isEmpty() || selected != null;
-            String rules = "on " + (isOpen ? "nopass" : "#" + sha256(required)) + ALL;
-            defaultUser = new UserRules(List.of(rules.split(" ")));
-            if (file != null && !isOpen) { // an ACL file would otherwise disable requirepass
-                lines.add("user default " + rules);
-            }
-        } else if (selects && production) {
-            if (!required.equals(defaultUser.password(List.of(required)))) {
-                throw new IllegalArgumentException(
-                        "password would have no effect, because " + file + " defines the default user. Remove one");
-            }
-        } else if (selects && selected == null) {
-            throw new IllegalArgumentException("The password is not that of an enabled user in " + file
+    }
+
+    /** Applies the files' {@code requirepass}. As in Redis, an ACL file or a {@code user} line overrides it. */
+    void applyWrittenPassword(String written) {
+        if (file == null && !users.names().contains(Users.DEFAULT)) {
+            users.requirePassword(written);
+        }
+    }
+
+    /**
+     * Applies the builder's password, which selects a user of the files or else becomes that of the default user.
+     *
+     * @param written the files' {@code requirepass}
+     * @param replicas the files' login of the replicas
+     */
+    PasswordOption applyPassword(String written, Login replicas) {
+        String password = config.text(ConfigKey.REQUIREPASS);
+        boolean definesDefault = users.names().contains(Users.DEFAULT);
+        boolean isRequired = !definesDefault && users.withPassword(Users.DEFAULT, password) != null;
+        if (selected == null && !isRequired) {
+            selected = loginWith(password);
+        }
+        if (selected != null) {
+            config.set(ConfigKey.REQUIREPASS, written);
+            return PasswordOption.NONE;
+        }
+        DefinedUsers before = users;
+        if (!definesDefault) {
+            protectDefaultUser(password);
+        } else if (namesInFiles.contains(Users.DEFAULT) && (file == null || !password.isEmpty())) {
+            replaceDefaultPassword(password);
+        }
+        if (!before.defaultUser().isNoPass()) {
+            return new PasswordOption(
+                    password,
+                    isRequired || (definesDefault && !namesInFiles.contains(Users.DEFAULT)),
+                    old -> before.withPassword(Users.DEFAULT, old) != null);
+        }
+        // Production may pass requirepass elsewhere, which has no effect beside a definition of the default user.
+        String known = PasswordOption.isDefault(replicas.user()) ? replicas.password() : "";
+        boolean mayBeRequired = file == null && !definesDefault;
+        return new PasswordOption(
+                password,
+                known.isEmpty() || known.equals(password),
+                old -> mayBeRequired && (known.isEmpty() || known.equals(old)));
+    }
+
+    private void protectDefaultUser(String password) {
+        users = new DefinedUsers(lines, file == null, config);
+        users.requirePassword(password);
+        if (file != null && !password.isEmpty()) { // an ACL file would otherwise disable requirepass
+            lines.add("user default on #" + sha256(password) + ALL);
+        }
+    }
+
+    /** Keeps the permissions of a {@code user default} directive. */
+    private void replaceDefaultPassword(String password) {
+        if (file != null || !users.defaultUser().isEnabled()) {
+            throw new IllegalArgumentException("The password is not that of an enabled user in "
+                    + (file == null ? "the configuration file" : file)
                     + ". Remove it, or set the password of the user that clients should log in as");
         }
+        int index = namesInFiles.indexOf(Users.DEFAULT);
+        lines.set(index, lines.get(index) + (password.isEmpty() ? " nopass" : " resetpass #" + sha256(password)));
+        users = new DefinedUsers(lines, true, config);
+    }
 
-        String masterAuth = config.text(ConfigKey.MASTERAUTH);
-        String password = defaultUser.password(List.of(required, masterAuth));
-        String ownName = USER;
-        while (users.containsKey(ownName)) {
-            ownName += "-test";
+    /** Returns the default user if it has this password, or else the first user of the files that has it, or null. */
+    private @Nullable Login loginWith(String password) {
+        List<String> names = namesInFiles.stream()
+                .filter(name -> users.withPassword(name, password) != null)
+                .toList();
+        return names.isEmpty() ? null : new Login(names.contains(Users.DEFAULT) ? "" : names.get(0), password);
+    }
+
+    /** Returns the default user if it may run all commands, or else the added user. */
+    Login serverLogin() {
+        Login login = defaultLogin();
+        String rules = users.defaultUser().selectors().get(0).commandRules();
+        return login != null && rules.startsWith("+@all") && !rules.contains(" -") ? login : addedLogin();
+    }
+
+    /** Returns true if the replicas' login has all permissions. */
+    boolean areReplicasUnrestricted() {
+        String name = config.text(ConfigKey.MASTERUSER);
+        String password = config.text(ConfigKey.MASTERAUTH);
+        if (new Login(name, password).equals(added)) {
+            return true;
         }
-        Login own = new Login(ownName, production ? UUID.randomUUID().toString() : sha256(String.join("\n", lines)));
-        Login asDefault = password == null ? own : new Login("", password);
-        Login client = selected != null ? selected : defaultUser.mayUseKeys() ? asDefault : own;
-        Login replica = null;
-        if (!production
-                && config.text(ConfigKey.MASTERUSER).isEmpty()
-                && (masterAuth.isEmpty() || masterAuth.equals(required))) {
-            replica = defaultUser.hasAllCommands() ? asDefault : own;
-            config.set(ConfigKey.MASTERUSER, replica.user());
-            config.set(ConfigKey.MASTERAUTH, replica.password());
-        }
-        if (own.equals(client) || own.equals(replica)) {
-            String definition = own.user() + " on >" + own.password() + ALL;
-            lines.add("user " + definition);
-            if (file == null) {
-                config.setByteString("user", definition);
+        User user = password.isEmpty() && "".equals(users.defaultPassword(List.of()))
+                ? users.defaultUser()
+                : users.withPassword(name.isEmpty() ? Users.DEFAULT : name, password);
+        return user != null && user.isUnrestricted();
+    }
+
+    /** Returns a login with all permissions. */
+    Login unrestrictedLogin() {
+        Login login = defaultLogin();
+        return login != null && users.defaultUser().isUnrestricted() ? login : addedLogin();
+    }
+
+    private @Nullable Login defaultLogin() {
+        List<String> known = new ArrayList<>();
+        known.add(config.text(ConfigKey.REQUIREPASS));
+        known.add(config.text(ConfigKey.MASTERAUTH));
+        known.add(selected == null ? "" : selected.password());
+        String password = users.defaultPassword(known);
+        return password == null ? null : new Login("", password);
+    }
+
+    private Login addedLogin() {
+        if (added == null) {
+            String name = USER;
+            while (users.names().contains(name)) {
+                name += "-test";
             }
+            added = new Login(name, production ? UUID.randomUUID().toString() : sha256(String.join("\n", lines)));
         }
-        if (file != null) {
+        return added;
+    }
+
+    /** Takes the user that the master has selected or added, so that one login works on both. Call first. */
+    void follow(AclImport master) {
+        selected = master.selected;
+        if (master.added != null && !users.names().contains(master.added.user())) {
+            added = master.added;
+        }
+    }
+
+    /** Chooses the clients' login, and stores it and the users in the configuration. Call once, and last. */
+    void finish() {
+        Login client = selected != null ? selected : mayUseKeys(users.defaultUser()) ? defaultLogin() : null;
+        if (client == null) {
+            client = addedLogin();
+        }
+        if (added != null) {
+            lines.add("user " + added.user() + " on >" + added.password() + ALL);
+        }
+        if (file == null) {
+            config.setUsers(
+                    lines.stream().map(line -> line.substring("user ".length())).toList());
+        } else {
             config.set(ConfigKey.ACLFILE.configName(), file.fileName());
         }
         config.imported(config.imported()
@@ -120,18 +235,20 @@ final class AclImport {
                         file == null ? null : String.join("\n", lines) + "\n",
                         ConfigSource.readable(client.user()),
                         ConfigSource.readable(client.password())));
-        users.putIfAbsent(DEFAULT, defaultUser);
-        return openUsers(users);
     }
 
-    private static List<String> openUsers(Map<String, UserRules> users) {
-        List<String> open = new ArrayList<>();
-        for (Map.Entry<String, UserRules> user : users.entrySet()) {
-            if (user.getValue().isOpen()) {
-                open.add(ConfigSource.readable(user.getKey()));
+    private static boolean mayUseKeys(User user) {
+        for (AclSelector selector : user.selectors()) {
+            if (selector.commandRules().contains("+") && !selector.keyRules().isEmpty()) {
+                return true;
             }
         }
-        return open;
+        return false;
+    }
+
+    /** Returns the enabled users who need no password. */
+    List<String> openUsers() {
+        return users.open().stream().map(ConfigSource::readable).toList();
     }
 
     /** Rejects lines that define no user or a duplicate. The nodes decide whether they accept comments. */
@@ -153,34 +270,7 @@ final class AclImport {
         }
     }
 
-    /** Returns the default user if it has this password, or else the first user that has it, or null. */
-    private static @Nullable Login loginWith(String password, Map<String, UserRules> users) {
-        Login first = null;
-        for (Map.Entry<String, UserRules> user : users.entrySet()) {
-            if (password.equals(user.getValue().password(List.of(password)))) {
-                if (user.getKey().equals(DEFAULT)) {
-                    return new Login("", password);
-                }
-                first = first != null ? first : new Login(user.getKey(), password);
-            }
-        }
-        return first;
-    }
-
-    /** Returns the users by name, and skips invalid lines. Only directives can contain quotes. */
-    private static Map<String, UserRules> parse(List<String> lines, boolean quoted) {
-        Map<String, UserRules> users = new LinkedHashMap<>();
-        for (String line : lines) {
-            List<String> words =
-                    quoted ? AclSyntax.split(line) : List.of(line.strip().split(" +"));
-            if (words != null && words.size() > 1 && words.get(0).equals("user")) {
-                users.putIfAbsent(words.get(1), new UserRules(words.subList(2, words.size())));
-            }
-        }
-        return users;
-    }
-
-    static String sha256(String text) {
+    private static String sha256(String text) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Bytes.latin1(text)));
         } catch (NoSuchAlgorithmException e) {

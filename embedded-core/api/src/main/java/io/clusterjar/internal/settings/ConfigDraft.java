@@ -44,6 +44,10 @@ public final class ConfigDraft {
     private final List<LaterDirective> laterDirectives = new ArrayList<>(0);
 
     private boolean implementsBusProtection;
+    /** The value of {@code password(..)}, or null. */
+    private @Nullable String password;
+    /** The number of settings that precede it. */
+    private int settingsBeforePassword;
 
     private EngineOptions engine = EngineOptions.DEFAULT.withEngine(NodeEngine.EMBEDDED);
 
@@ -90,6 +94,13 @@ public final class ConfigDraft {
         settings.add(Map.entry(name, value));
     }
 
+    /** Sets {@code requirepass}, and offers the value to the logins between servers. */
+    public void addPassword(String value) {
+        settingsBeforePassword = settings.size();
+        addLiteral(ConfigKey.REQUIREPASS.configName(), value);
+        password = value;
+    }
+
     public void addModule(RedisModule module) {
         modules().add(module);
     }
@@ -129,7 +140,11 @@ public final class ConfigDraft {
 
     /** Returns true if a setting names this parameter or its alias. */
     public boolean sets(ConfigKey key) {
-        for (Map.Entry<String, String> setting : settings) {
+        return sets(key, 0);
+    }
+
+    private boolean sets(ConfigKey key, int firstIndex) {
+        for (Map.Entry<String, String> setting : settings.subList(firstIndex, settings.size())) {
             String name = setting.getKey().toLowerCase(Locale.ROOT);
             if (ConfigNames.find(name) == key || ConfigNames.find(name.replace("primary", "master")) == key) {
                 return true;
@@ -138,11 +153,9 @@ public final class ConfigDraft {
         return false;
     }
 
-    /** Returns true if {@code requirepass} and {@code masterauth} are set to one value, as by {@code password(..)}. */
-    boolean setsPassword() {
-        return sets(ConfigKey.REQUIREPASS)
-                && sets(ConfigKey.MASTERAUTH)
-                && baseline().text(ConfigKey.REQUIREPASS).equals(baseline().text(ConfigKey.MASTERAUTH));
+    /** Returns true after {@link #addPassword}. */
+    boolean hasPassword() {
+        return password != null;
     }
 
     /** Returns true if an empty {@code loadmodule} overrides those of configuration files. */
@@ -171,6 +184,9 @@ public final class ConfigDraft {
      */
     public ServerConfig resolve(ServerProfile profile) {
         ServerConfig config = resolveWithoutModules(profile);
+        if (password != null && !sets(ConfigKey.MASTERAUTH, settingsBeforePassword)) {
+            config.set(ConfigKey.MASTERAUTH.configName(), password);
+        }
         if (modules != null) {
             modules.request(config);
             modules.applyParameters(config);

@@ -12,12 +12,14 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +52,10 @@ final class ConfigImport implements RedisConfParser.Host {
     private final ModuleFilter modules;
     private final boolean hasExplicitAcl;
     private final List<String> warnings = new ArrayList<>();
-    private final List<String> unchecked = new ArrayList<>();
+    private final String fileNames;
+    /** The {@code user} and {@code rename-command} lines whose subject a later file has too. */
+    private final Set<Integer> superseded = new HashSet<>();
+
     private @Nullable UserFile aclFile;
     private boolean production;
     private List<String> openUsers = List.of();
@@ -69,10 +74,29 @@ final class ConfigImport implements RedisConfParser.Host {
         config = new ServerConfig(profile);
         modules = new ModuleFilter(draft, config, overridden);
         hasExplicitAcl = aclFile != null || !explicit.text(ConfigKey.ACLFILE).isEmpty();
+        fileNames = files.stream().map(ConfigImport::nameOf).collect(Collectors.joining(" and "));
         for (ConfigFile file : files) {
+            int earlier = order.size();
             for (Directive directive : file.directives()) {
+                supersede(directive, earlier);
                 directives.put(directive, file);
                 order.add(directive);
+            }
+        }
+    }
+
+    private static String nameOf(ConfigFile file) {
+        List<Directive> all = file.directives();
+        return all.isEmpty() ? "the empty file" : all.get(all.size() - 1).file().toString();
+    }
+
+    private void supersede(Directive later, int earlier) {
+        boolean isUser = later.name().equals("user");
+        for (int i = 0; i < earlier && (isUser || later.name().equals("rename-command")); i++) {
+            String subject = order.get(i).argument(0);
+            if (order.get(i).name().equals(later.name())
+                    && (isUser ? subject.equals(later.argument(0)) : subject.equalsIgnoreCase(later.argument(0)))) {
+                superseded.add(i);
             }
         }
     }
@@ -107,21 +131,47 @@ final class ConfigImport implements RedisConfParser.Host {
      *
      * @throws io.clusterjar.engine.config.FatalConfigException if a line is invalid
      */
-    ServerConfig merge() {
+    ServerConfig merge(FileLogins logins) {
+        readFiles();
+        String required = config.text(ConfigKey.REQUIREPASS);
+        String masterAuth = config.text(ConfigKey.MASTERAUTH);
+        draft.applyTo(config);
+        logins.apply(config, draft, required, users());
+        noteReplaced(ConfigKey.REQUIREPASS, required);
+        noteReplaced(ConfigKey.MASTERAUTH, masterAuth);
+        return withOrigins(files().linesBySubject(aclFile));
+    }
+
+    /** Merges like {@link #merge}, but also applies the directives that describe a server's addresses and master. */
+    ServerConfig mergeForProduction() {
+        production = true;
+        readFiles();
+        draft.applyTo(config);
+        AclImport users = users();
+        if (users != null) {
+            users.applyInProduction(draft.sets(ConfigKey.REQUIREPASS));
+            users.finish();
+            openUsers = users.openUsers();
+        }
+        return withOrigins(Map.of());
+    }
+
+    private void readFiles() {
         RedisConfParser parser = new RedisConfParser(config, this, tlsMode == TlsMode.INHERITED);
         parser.expect(order.stream().map(Directive::line).toList());
         modules.request(tlsMode == TlsMode.INHERITED ? List.of() : order);
         boolean tls = usesTls();
         String certificateReason = tls ? certificateReason() : null;
-        for (Directive directive : order) {
+        for (int i = 0; i < order.size(); i++) {
+            Directive directive = order.get(i);
             ConfigKey key = config.find(directive.name());
             String reason = key == null ? reason(directive, parser) : reason(key, tls, certificateReason);
-            if (reason != null) {
+            if (superseded.contains(i)) {
+                overridden.add(directive.overridden("a later file overrides it"));
+            } else if (reason != null) {
                 overridden.add(directive.overridden(reason));
                 if ((key == ConfigKey.REPLICAOF || key == ConfigKey.BIND) && !draft.sets(key)) {
                     warnings.add(directive.overridden(reason));
-                } else if (directive.name().equals("user") && !production) {
-                    noteReplacedUser(directive);
                 }
             } else if (key == ConfigKey.REPLICAOF) {
                 useMaster(directive);
@@ -140,46 +190,38 @@ final class ConfigImport implements RedisConfParser.Host {
         if (tls && hasTlsPort()) {
             applied.add(ConfigKey.TLS_AUTH_CLIENTS); // Redis' default applies, as in production
         }
-        draft.applyTo(config);
-        applyUsers();
-        Origins origins = new Origins(Objects.toString(aclFile, ""), userLines, renameLines);
+    }
+
+    /** Returns null if {@code config("aclfile", ..)} names a file that each node looks up. */
+    private @Nullable AclImport users() {
+        return aclFile == null && !config.text(ConfigKey.ACLFILE).isEmpty()
+                ? null
+                : new AclImport(config, aclFile, userLines.size(), modules);
+    }
+
+    private void noteReplaced(ConfigKey key, String written) {
+        Directive line = files().last(key);
+        if (line != null && !written.isEmpty() && !written.equals(config.text(key))) {
+            overridden.add(line.overridden(EXPLICIT));
+        }
+    }
+
+    private ServerConfig withOrigins(Map<String, String> lines) {
+        Origins origins = new Origins(
+                Objects.toString(aclFile, ""), userLines, renameLines, production ? "" : fileNames, lines);
         config.imported(config.imported()
                 .withOverridden(overridden)
                 .withOrigins(origins)
-                .withWarnings(warnings)
-                .withUnchecked(unchecked));
+                .withWarnings(warnings));
         return config;
     }
 
-    /** Merges like {@link #merge}, but also applies the directives that describe a server's addresses and master. */
-    ServerConfig mergeForProduction() {
-        production = true;
-        return merge();
-    }
-
-    /** Returns the files without the builder's parameters. Call after {@link #merge}. */
+    /** Returns the files without the builder's parameters. */
     ServerFiles files() {
-        return new ServerFiles(order, config, aclFile);
+        return new ServerFiles(fileNames, order, config);
     }
 
-    private void noteReplacedUser(Directive user) {
-        String name = user.argument(0);
-        if (name.isEmpty() || (name.equals("default") && UserRules.of(user).isUnrestricted())) {
-            return;
-        }
-        String method = tlsMode == TlsMode.INHERITED ? "sentinelConfig" : "config";
-        String option;
-        if (hasExplicitAcl) {
-            option = draft.sets(ConfigKey.ACLFILE) ? method + "(\"aclfile\", ..)" : "aclFile(..)";
-        } else if (name.equals("default") && draft.sets(ConfigKey.REQUIREPASS)) {
-            option = draft.setsPassword() ? "password(..)" : method + "(\"requirepass\", ..)";
-        } else {
-            option = method + "(\"user\", ..)";
-        }
-        unchecked.add(UncheckedSettings.replaced(user.masked(), "this user", option));
-    }
-
-    /** Returns the enabled users who need no password. Call after {@link #merge}. */
+    /** Returns the enabled users who need no password. Call after {@link #mergeForProduction}. */
     List<String> openUsers() {
         return openUsers;
     }
@@ -192,19 +234,6 @@ final class ConfigImport implements RedisConfParser.Host {
         config.setReplicaOf(lenient.text(ConfigKey.REPLICAOF));
     }
 
-    private void applyUsers() {
-        String masterAuth = config.text(ConfigKey.MASTERAUTH);
-        openUsers = AclImport.apply(config, aclFile, draft.sets(ConfigKey.REQUIREPASS), modules, production);
-        if (applied.contains(ConfigKey.MASTERAUTH)
-                && !masterAuth.isEmpty()
-                && !masterAuth.equals(config.text(ConfigKey.MASTERAUTH))) {
-            order.stream()
-                    .filter(directive -> config.find(directive.name()) == ConfigKey.MASTERAUTH)
-                    .forEach(directive -> overridden.add(
-                            directive.overridden("replicas log in as a user that may run all commands")));
-        }
-    }
-
     /** Attributes the entries that a list has gained, up to {@code size}, to the directive. */
     private static void addLocation(List<String> locations, int size, Directive directive) {
         while (locations.size() < size) {
@@ -213,12 +242,18 @@ final class ConfigImport implements RedisConfParser.Host {
     }
 
     private @Nullable String reason(ConfigKey key, boolean tls, @Nullable String certificateReason) {
+        if (key == ConfigKey.REQUIREPASS && !production) {
+            return null; // the builder's password may only select a user
+        }
         // The builder's output limits replace only those of the client classes that it names.
         if ((draft.sets(key) && key != ConfigKey.CLIENT_OUTPUT_BUFFER_LIMIT)
                 || (key == ConfigKey.ACLFILE && hasExplicitAcl)) {
             return EXPLICIT;
         }
-        if (key == ConfigKey.MASTERUSER && draft.sets(ConfigKey.MASTERAUTH) && draft.sets(ConfigKey.REQUIREPASS)) {
+        if (production
+                && key == ConfigKey.MASTERUSER
+                && draft.sets(ConfigKey.MASTERAUTH)
+                && draft.sets(ConfigKey.REQUIREPASS)) {
             return "password(..) sets the credentials for replication";
         }
         if (production) {
@@ -270,7 +305,7 @@ final class ConfigImport implements RedisConfParser.Host {
                 switch (directive.name()) {
                     case "user" ->
                         hasExplicitAcl
-                                || (subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
+                                || (production && subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
                                 || explicit.users().stream().anyMatch(user -> user.split(" ", 2)[0].equals(subject));
                     case "rename-command" ->
                         explicit.commandRenames().stream()

@@ -4,17 +4,20 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import io.clusterjar.internal.settings.ConfigImport.TlsMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters, files and TLS options of a builder, from which the servers' configurations are resolved. */
@@ -27,6 +30,7 @@ public final class NodeSettings {
     private @Nullable String tlsCertificate;
 
     private @Nullable Consumer<Resolved> production;
+    private boolean hasMachineFiles;
     private final List<Consumer<Resolved>> completions = new ArrayList<>(0);
 
     /**
@@ -38,6 +42,11 @@ public final class NodeSettings {
     public void useInProduction(Consumer<Resolved> completion) {
         production = completion;
         parameters.implementBusProtection();
+    }
+
+    /** Declares the files to be those of edge machines, which log in to each other without {@code masterauth}. */
+    public void useFilesOfMachines() {
+        hasMachineFiles = true;
     }
 
     /** Adds defaults and checks that apply to the merged settings, after those of production. */
@@ -89,9 +98,9 @@ public final class NodeSettings {
      * @param directory the storage directory
      * @throws IllegalArgumentException if a file or parameter is invalid
      */
-    public Resolved resolve(ServerProfile profile, boolean hasSentinels, Optional<Path> directory) {
+    public Resolved resolve(ServerProfile profile, boolean isCluster, boolean hasSentinels, Optional<Path> directory) {
         if (configFiles.isEmpty() && aclFile == null && !isProduction()) {
-            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of(), List.of(), null);
+            return new Resolved(parameters.resolve(profile), null, null, List.of());
         }
         if (aclFile != null && parameters.sets(ConfigKey.ACLFILE)) {
             throw new IllegalArgumentException(
@@ -110,15 +119,34 @@ public final class NodeSettings {
                 boolean isNamedSo = hasSentinels && location.fileName().equals("sentinel.conf");
                 (sentinel != null || isNamedSo ? sentinelFiles : nodeFiles).add(file);
             }
-            ConfigImport merger = new ConfigImport(
-                    nodeFiles, aclFile, parameters, profile, tls ? TlsMode.REQUESTED : TlsMode.AS_IN_FILES);
-            ServerConfig config = isProduction() ? merger.mergeForProduction() : merger.merge();
-            requireOutsideNodeDirectories(merger.aclFile(), directory);
-            return new Resolved(
-                    config, merger.usesTls(), merger.applied(), sentinelFiles, merger.openUsers(), merger.files());
+            FileLogins.Supplied supplied = new FileLogins.Supplied(
+                    nodeFiles.isEmpty() || hasMachineFiles, hasSentinels && sentinelFiles.isEmpty(), isCluster);
+            Resolved master = null;
+            for (ConfigImport merger : mergers(nodeFiles, profile)) {
+                FileLogins logins = new FileLogins(supplied, master == null ? null : master.logins);
+                ServerConfig config = isProduction() ? merger.mergeForProduction() : merger.merge(logins);
+                requireOutsideNodeDirectories(merger.aclFile(), directory);
+                Resolved role = new Resolved(config, merger, logins, sentinelFiles);
+                master = master == null ? role : master;
+                master.roles.add(role);
+            }
+            return Objects.requireNonNull(master);
         } catch (FatalConfigException e) {
             throw new IllegalArgumentException(e.summary(), e);
         }
+    }
+
+    /** Returns the import for the masters, followed by those for replicas that have their own files. */
+    private List<ConfigImport> mergers(List<ConfigFile> files, ServerProfile profile) {
+        List<List<ConfigFile>> roles = isProduction() || hasMachineFiles ? List.of(files) : FileRoles.split(files);
+        Function<TlsMode, List<ConfigImport>> create = mode -> roles.stream()
+                .map(role -> new ConfigImport(role, aclFile, parameters, profile, mode))
+                .toList();
+        List<ConfigImport> mergers = create.apply(tls ? TlsMode.REQUESTED : TlsMode.AS_IN_FILES);
+        // All nodes of a deployment use one protocol.
+        return mergers.stream().map(ConfigImport::usesTls).distinct().count() > 1
+                ? create.apply(TlsMode.REQUESTED)
+                : mergers;
     }
 
     /** {@code ACL SAVE} writes a file of the same name in the node's directory. */
@@ -139,24 +167,25 @@ public final class NodeSettings {
         /** Null without files, so that such a deployment loads no class that examines them. */
         private final @Nullable ServerFiles nodeFiles;
 
-        private @Nullable UncheckedSentinelSettings uncheckedOfSentinels;
+        private final @Nullable FileLogins logins;
+        /** Empty without files. */
+        private final List<Resolved> roles = new ArrayList<>(0);
         /** The value of {@code port} before TLS replaces it with 0. */
         private final int plainPort;
 
         private Resolved(
                 ServerConfig config,
-                boolean usesTls,
-                Set<ConfigKey> fromFiles,
-                List<ConfigFile> sentinelFiles,
-                List<String> openUsers,
-                @Nullable ServerFiles nodeFiles) {
-            this.nodeFiles = nodeFiles;
-            this.openUsers = openUsers;
-            plainPort = config.integer(ConfigKey.PORT);
+                @Nullable ConfigImport merger,
+                @Nullable FileLogins logins,
+                List<ConfigFile> sentinelFiles) {
             this.config = config;
-            this.usesTls = usesTls;
-            this.fromFiles = fromFiles;
+            this.logins = logins;
             this.sentinelFiles = sentinelFiles;
+            nodeFiles = merger == null ? null : merger.files();
+            openUsers = merger == null ? List.of() : merger.openUsers();
+            usesTls = merger == null ? tls : merger.usesTls();
+            fromFiles = merger == null ? Set.of() : merger.applied();
+            plainPort = config.integer(ConfigKey.PORT);
             if (usesTls) {
                 TlsParameters.applyToNodes(config, this::sets);
             }
@@ -170,6 +199,24 @@ public final class NodeSettings {
         /** Returns the configuration of the Redis nodes. */
         public ServerConfig config() {
             return config;
+        }
+
+        /** Returns these settings, which are the masters', followed by those of replicas that have their own files. */
+        public List<Resolved> roles() {
+            return roles.isEmpty() ? List.of(this) : roles;
+        }
+
+        /** Defines the Redis nodes. The replicas of each master take the replicas' files in turn. */
+        public List<NodeDefinition> definitions(ClusterLayout shape, int[] ports) {
+            List<NodeDefinition> definitions = new ArrayList<>(ports.length);
+            for (int i = 0; i < ports.length; i++) {
+                int replica = i - shape.masters();
+                Resolved role = replica < 0 || roles.size() < 2
+                        ? this
+                        : roles.get(1 + replica % shape.replicasPerMaster() % (roles.size() - 1));
+                definitions.add(NodeDefinition.ofRedis(i, role.config, ports[i]));
+            }
+            return definitions;
         }
 
         /** Returns true if the builder or a file determines the parameter. */
@@ -213,11 +260,12 @@ public final class NodeSettings {
          */
         public void checkReplication(int nodes) {
             TlsParameters.checkLinks(config, usesTls, nodes > 1);
-            if (!config.text(ConfigKey.MASTERAUTH).isEmpty() || isProduction()) {
-                return;
+            if (!config.text(ConfigKey.MASTERAUTH).isEmpty()
+                    || isProduction()
+                    || config.imported().password() != null) {
+                return; // with files, the start verifies the links and names the lines
             }
-            if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
-                    && config.imported().password() == null) {
+            if (!config.text(ConfigKey.REQUIREPASS).isEmpty()) {
                 if (!sets(ConfigKey.MASTERAUTH)
                         && config.text(ConfigKey.MASTERUSER).isEmpty()
                         && defaultUserRules().isEmpty()) {
@@ -233,17 +281,51 @@ public final class NodeSettings {
             }
         }
 
-        /** Records what the deployment supplies or replaces in the nodes' files. Call when the logins are final. */
-        public void recordUnchecked(boolean hasReplicas) {
-            if (nodeFiles != null && !isProduction()) {
-                config.imported(config.imported()
-                        .withUnchecked(UncheckedSettings.ofNodes(nodeFiles, parameters, config, hasReplicas)));
+        /** Rejects files with the wrong protocol or without a replica to promote, and lists those that no node uses. */
+        public void checkFiles(ClusterLayout shape, boolean hasSentinels) {
+            if (nodeFiles == null || isProduction() || hasMachineFiles) {
+                return;
+            }
+            while (roles.size() > 1 + shape.replicasPerMaster()) {
+                String unused = roles.remove(roles.size() - 1).nodeFiles().name()
+                        + " (the deployment has no replica for this file)";
+                config.imported(config.imported().withOverridden(List.of(unused)));
+            }
+            if (shape.replicasPerMaster() == 0) {
+                return;
+            }
+            boolean isCluster = config.flag(ConfigKey.CLUSTER_ENABLED);
+            tlsLinks().checkReplicas(isCluster || hasSentinels);
+            if (isCluster) {
+                requireCandidate(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER, "yes");
+            } else if (hasSentinels) {
+                requireCandidate(ConfigKey.REPLICA_PRIORITY, "0");
             }
         }
 
-        /** Returns the checks of the sentinels' files, or null if there are none. Call after {@link #sentinelConfig}. */
-        public @Nullable UncheckedSentinelSettings uncheckedOfSentinels() {
-            return uncheckedOfSentinels;
+        /** Rejects files that give every replica the value with which it is never promoted. */
+        private void requireCandidate(ConfigKey key, String never) {
+            List<Resolved> replicas = roles.subList(roles.size() > 1 ? 1 : 0, roles.size());
+            Directive line = replicas.get(0).nodeFiles().withValue(key, never);
+            if (line != null
+                    && !parameters.sets(key)
+                    && replicas.stream().allMatch(role -> role.nodeFiles().withValue(key, never) != null)) {
+                throw new IllegalArgumentException(line.masked() + ": no replica is ever promoted. Change the line. If"
+                        + " that is intended, or production passes another value elsewhere, state the value with"
+                        + " config(\"" + key.configName() + "\", ..)");
+            }
+        }
+
+        private TlsLinks tlsLinks() {
+            return new TlsLinks(roles.stream().map(Resolved::nodeFiles).toList(), parameters, tls);
+        }
+
+        /** Returns the user and the password of sentinels whose files do not have the master. */
+        public List<String> sentinelLogin() {
+            AclImport.Login login = logins == null ? null : logins.sentinels();
+            return login != null
+                    ? List.of(login.user(), login.password())
+                    : List.of(config.decodedText(ConfigKey.MASTERUSER), config.decodedText(ConfigKey.MASTERAUTH));
         }
 
         private boolean isDefaultUserOpen() {
@@ -263,10 +345,11 @@ public final class NodeSettings {
         }
 
         /** Returns the configuration of the sentinels, in which {@code own} takes precedence over the files. */
-        public ServerConfig sentinelConfig(ConfigDraft own) {
+        public ServerConfig sentinelConfig(ConfigDraft own, boolean hasReplicas, boolean hasPeers) {
             try {
-                ServerConfig sentinel =
-                        sentinelFiles.isEmpty() ? own.resolve(config.profile()) : mergeSentinelFiles(own);
+                ServerConfig sentinel = sentinelFiles.isEmpty()
+                        ? own.resolve(config.profile())
+                        : mergeSentinelFiles(own, hasReplicas, hasPeers);
                 if (sentinel.flag(ConfigKey.CLUSTER_ENABLED)) {
                     throw new IllegalArgumentException(
                             "cluster-enabled=yes: a sentinel cannot join a cluster. Remove it");
@@ -281,15 +364,15 @@ public final class NodeSettings {
             }
         }
 
-        private ServerConfig mergeSentinelFiles(ConfigDraft own) {
+        private ServerConfig mergeSentinelFiles(ConfigDraft own, boolean hasReplicas, boolean hasPeers) {
             ConfigImport merger = new ConfigImport(sentinelFiles, null, own, config.profile(), TlsMode.INHERITED);
-            ServerConfig sentinel = merger.merge();
-            uncheckedOfSentinels = new UncheckedSentinelSettings(nodeFiles(), parameters, merger.files(), own);
+            ServerConfig sentinel = merger.merge(new FileLogins(FileLogins.Supplied.NONE, null));
+            tlsLinks().checkSentinels(merger.files(), own, hasReplicas, hasPeers);
             return sentinel;
         }
 
         private ServerFiles nodeFiles() {
-            return nodeFiles != null ? nodeFiles : new ServerFiles(List.of(), config, null);
+            return Objects.requireNonNull(nodeFiles);
         }
 
         /**
@@ -299,9 +382,6 @@ public final class NodeSettings {
          * @param validator throws {@link IllegalArgumentException} for an invalid option and value
          */
         public SentinelImport sentinelDirectives(Set<String> explicit, BiConsumer<String, String> validator) {
-            boolean hasLogin = explicit.contains("auth-pass") || parameters.sets(ConfigKey.REQUIREPASS);
-            Predicate<String> isExplicit =
-                    option -> explicit.contains(option) || (hasLogin && option.startsWith("auth-"));
             List<Directive> directives = new ArrayList<>();
             for (ConfigFile file : sentinelFiles) {
                 file.directives().stream()
@@ -310,7 +390,14 @@ public final class NodeSettings {
             }
             try {
                 return new SentinelImport(
-                        directives, isExplicit, validator, new SentinelRenames(nodeFiles(), parameters, config));
+                        directives,
+                        explicit::contains,
+                        logins == null ? PasswordOption.NONE : logins.password(),
+                        validator,
+                        new SentinelRenames(
+                                nodeFiles != null && nodeFiles.isLoaded(),
+                                parameters.resolveWithoutModules(config.profile()).commandRenames(),
+                                config));
             } catch (FatalConfigException e) {
                 throw new IllegalArgumentException(e.summary(), e);
             }

@@ -1,5 +1,7 @@
 package io.clusterjar.internal.settings;
 
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The {@code sentinel} directives of the user's files, without addresses, scripts and saved state. */
 public final class SentinelImport {
@@ -17,21 +18,17 @@ public final class SentinelImport {
     private final Map<String, Master> masters = new LinkedHashMap<>();
     private final Map<String, String> globalOptions = new LinkedHashMap<>();
     private final List<String> overridden = new ArrayList<>();
-    /** The last line of each option that belongs to no master, even if the builder overrides it. */
-    private final Map<String, Directive> globalLines = new LinkedHashMap<>();
 
     private final SentinelRenames renameRules;
 
     /**
-     * A monitored master. Its lines include those that are not applied.
+     * A monitored master.
      *
-     * @param lines the last line of each option
      * @param renames the {@code rename-command} lines, by command in upper case
      */
-    private record Master(
-            int quorum, Map<String, String> options, Map<String, Directive> lines, Map<String, Directive> renames) {
+    private record Master(int quorum, Map<String, String> options, Map<String, Directive> renames) {
         Master(int quorum) {
-            this(quorum, new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+            this(quorum, new LinkedHashMap<>(), new LinkedHashMap<>());
         }
     }
 
@@ -39,11 +36,13 @@ public final class SentinelImport {
      * Validates and sorts the directives.
      *
      * @param isExplicit tests whether the builder sets an option
+     * @param password the effect of {@code password(..)}
      * @param validator throws {@link IllegalArgumentException} for an invalid option and value
      */
     SentinelImport(
             List<Directive> directives,
             Predicate<String> isExplicit,
+            PasswordOption password,
             BiConsumer<String, String> validator,
             SentinelRenames renameRules) {
         this.renameRules = renameRules;
@@ -57,13 +56,26 @@ public final class SentinelImport {
                     } else if (!monitors && option.equals("rename-command")) {
                         rename(directive);
                     } else if (!monitors && !option.equals("monitor") && !option.isEmpty()) {
-                        remember(directive, option);
                         option(directive, option, isExplicit, validator);
                     }
                 } catch (IllegalArgumentException e) {
                     throw directive.line().error("sentinel " + option + ": " + e.getMessage());
                 }
             }
+        }
+        masters.forEach((name, master) -> applyPassword(name, master.options(), password, directives));
+    }
+
+    private void applyPassword(
+            String master, Map<String, String> options, PasswordOption option, List<Directive> directives) {
+        String written = Bytes.toByteString(options.getOrDefault("auth-pass", ""));
+        String password = option.passwordFor(options.getOrDefault("auth-user", ""), written);
+        if (!password.equals(written)) {
+            options.put("auth-pass", ConfigSource.readable(password));
+            directives.stream()
+                    .filter(line -> line.argument(0).equalsIgnoreCase("auth-pass")
+                            && line.argument(1).equals(master))
+                    .forEach(line -> overridden.add(line.overridden(ConfigImport.EXPLICIT)));
         }
     }
 
@@ -92,16 +104,6 @@ public final class SentinelImport {
             overridden.add(directive.overridden("an earlier line renames this command"));
         } else if (!renameRules.applies(command, directive.argument(3))) {
             overridden.add(directive.overridden("sentinels use the rename-command directives of the nodes"));
-        }
-    }
-
-    private void remember(Directive directive, String option) {
-        Master master = masters.get(directive.argument(1));
-        int arguments = directive.line().arguments().size();
-        if (arguments == 2) {
-            globalLines.put(option, directive);
-        } else if (arguments == 3 && master != null) {
-            master.lines().put(option, directive);
         }
     }
 
@@ -187,28 +189,14 @@ public final class SentinelImport {
         return renames;
     }
 
-    /** Describes the command names that the deployment supplies or corrects for a master. */
-    List<String> uncheckedRenames(String name) {
-        return renameRules.unchecked(master(name, 0).renames());
-    }
-
-    boolean hasSeveralMasters() {
-        return masters.size() > 1;
+    /** Returns true if the files decide under which name the sentinels send a command to this master. */
+    public boolean determinesName(String name, String command) {
+        return monitors(name) && renameRules.filesDetermine(command);
     }
 
     /** Returns true if the files have settings for this master. */
-    boolean monitors(String name) {
+    public boolean monitors(String name) {
         return masters.size() == 1 || masters.containsKey(name);
-    }
-
-    @Nullable
-    Directive line(String name, String option) {
-        return master(name, 0).lines().get(option);
-    }
-
-    @Nullable
-    Directive globalLine(String option) {
-        return globalLines.get(option);
     }
 
     /** The settings of a file's only master also apply to masters that the builder has named differently. */

@@ -1,37 +1,24 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the nodes or of the sentinels as a real server reads them, without the builder's options. */
-final class ServerFiles {
-    private final List<Directive> directives;
-    private final ServerConfig parameters;
-    private final @Nullable UserFile aclFile;
-
-    /**
-     * The default user.
-     *
-     * @param line the location and masked text of its definition, or null if the files leave it open
-     */
-    record DefaultUser(UserRules rules, @Nullable String line) {}
-
-    /** @param parameters resolves the names and aliases of parameters */
-    ServerFiles(List<Directive> directives, ServerConfig parameters, @Nullable UserFile aclFile) {
-        this.directives = List.copyOf(directives);
-        this.parameters = parameters;
-        this.aclFile = aclFile;
-    }
-
-    boolean hasDirectives() {
-        return !directives.isEmpty();
-    }
-
-    List<Directive> named(String name) {
-        return directives.stream().filter(line -> line.name().equals(name)).toList();
+/**
+ * The configuration files of a node or sentinel as they are written, without the builder's options.
+ *
+ * @param name the locations of the top-level files, or empty if there are none
+ * @param parameters resolves the names and aliases of parameters
+ */
+record ServerFiles(String name, List<Directive> directives, ServerConfig parameters) {
+    boolean isLoaded() {
+        return !name.isEmpty();
     }
 
     /** Returns the line that determines a parameter, or null if there is none or its value is empty. */
@@ -44,47 +31,57 @@ final class ServerFiles {
         return last == null || last.argument(0).isEmpty() ? null : last;
     }
 
-    boolean has(ConfigKey key, String value) {
+    /** Returns the line that determines a parameter if it has this value, or else null. */
+    @Nullable
+    Directive withValue(ConfigKey key, String value) {
         Directive line = last(key);
-        return line != null && line.argument(0).equalsIgnoreCase(value);
+        return line != null && line.argument(0).equalsIgnoreCase(value) ? line : null;
     }
 
     boolean hasTlsPort() {
-        return last(ConfigKey.TLS_PORT) != null && !has(ConfigKey.TLS_PORT, "0");
+        return last(ConfigKey.TLS_PORT) != null && withValue(ConfigKey.TLS_PORT, "0") == null;
     }
 
     /** Returns the line {@code port 0} if the server accepts only TLS connections, or else null. */
     @Nullable
     Directive tlsOnly() {
-        return hasTlsPort() && has(ConfigKey.PORT, "0") ? last(ConfigKey.PORT) : null;
+        return hasTlsPort() ? withValue(ConfigKey.PORT, "0") : null;
     }
 
-    /** Returns the default user. As in Redis, an ACL file or a {@code user} line overrides {@code requirepass}. */
-    DefaultUser defaultUser() {
-        if (aclFile != null) {
-            List<String> lines = ConfigFile.text(aclFile).lines();
-            for (int i = 0; i < lines.size(); i++) {
-                List<String> words = List.of(lines.get(i).strip().split(" +"));
-                if (words.size() > 1 && words.subList(0, 2).equals(List.of("user", "default"))) {
-                    return new DefaultUser(
-                            new UserRules(words.subList(2, words.size())),
-                            aclFile + ":" + (i + 1) + ": user default ***");
-                }
-            }
-            return unrestricted("nopass", null);
+    /** Returns the value of {@link io.clusterjar.engine.config.ImportedFiles.Origins#lines}. */
+    Map<String, String> linesBySubject(@Nullable UserFile aclFile) {
+        Map<String, String> lines = new HashMap<>();
+        for (Directive line : directives) {
+            ConfigKey key = parameters.find(line.name());
+            String subject =
+                    switch (line.name()) {
+                        case "user" -> "user " + line.argument(0);
+                        case "rename-command" -> "rename-command " + lowerCase(line.argument(0));
+                        case "sentinel" -> sentinelSubject(line);
+                        default -> key == null ? line.name() : key.configName();
+                    };
+            lines.put(subject, line.masked());
         }
-        for (Directive user : named("user")) {
-            if (user.argument(0).equals("default")) {
-                return new DefaultUser(UserRules.of(user), user.masked());
+        List<String> users =
+                aclFile == null ? List.of() : ConfigFile.text(aclFile).lines();
+        for (int i = 0; i < users.size(); i++) {
+            String[] words = ConfigSource.readable(users.get(i)).strip().split(" +", 3);
+            if (words.length > 1 && words[0].equals("user")) {
+                lines.put("user " + words[1], aclFile + ":" + (i + 1) + ": user " + words[1] + " ***");
             }
         }
-        Directive required = last(ConfigKey.REQUIREPASS);
-        return required == null
-                ? unrestricted("nopass", null)
-                : unrestricted(">" + required.line().arguments().get(0), required.masked());
+        return lines;
     }
 
-    private static DefaultUser unrestricted(String passwordRule, @Nullable String line) {
-        return new DefaultUser(new UserRules(List.of("on", passwordRule, "~*", "&*", "+@all")), line);
+    private static String sentinelSubject(Directive line) {
+        String option = lowerCase(line.argument(0));
+        if (option.equals("rename-command")) {
+            return "sentinel rename-command " + line.argument(1) + " " + lowerCase(line.argument(2));
+        }
+        return "sentinel " + option + (line.line().arguments().size() > 2 ? " " + line.argument(1) : "");
+    }
+
+    private static String lowerCase(String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 }

@@ -15,7 +15,6 @@ import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tls.PeerLink;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -61,25 +60,8 @@ public final class StartChecks {
 
     /** Checks the files and the addresses of the servers that a deployment starts itself. */
     public static void checkOwnServers(ClusterLayout shape, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
-        warnOfUncheckedSettings(launch, sentinels);
         checkFiles(launch, shape.replicasPerMaster() > 0);
         AnnouncedAddresses.check(shape, launch, sentinels);
-    }
-
-    /** Logs one warning for all settings that the deployment supplies or replaces in the user's files. */
-    private static void warnOfUncheckedSettings(LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
-        List<String> unchecked =
-                new ArrayList<>(launch.definitions().get(0).config().imported().unchecked());
-        if (sentinels != null) {
-            unchecked.addAll(sentinels.config().imported().unchecked());
-        }
-        if (!unchecked.isEmpty()) {
-            LazyLogger.of(StartChecks.class)
-                    .log(
-                            Level.WARNING,
-                            launch.name() + ": this test does not check the following, so it can pass with files that"
-                                    + " fail on Redis:\n  " + String.join("\n  ", unchecked));
-        }
     }
 
     /** Looks up the host names in {@code bind} on the starting thread, so that no event loop waits for them. */

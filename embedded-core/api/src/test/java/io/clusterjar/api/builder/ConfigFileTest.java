@@ -98,6 +98,7 @@ class ConfigFileTest {
                 "include /no/such/redis/conf.d/*.conf");
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .config("timeout", "7")
+                .config("masterauth", "s3 cret")
                 .config("rename-command", "KEYS LISTKEYS")
                 .configFile(file)
                 .replicas(1)
@@ -266,7 +267,8 @@ class ConfigFileTest {
     void shouldTakeNamesAndOptionsButNoStateWhenTheFileIsASentinelConf() throws IOException {
         Path sentinelConf = write(
                 "s.conf",
-                "user default off",
+                "requirepass other",
+                "sentinel auth-pass orders pw",
                 "sentinel down-after-milliseconds carts 4000",
                 "sentinel monitor carts 127.0.0.1 1 3",
                 "sentinel monitor orders 127.0.0.1 2 1",
@@ -277,7 +279,7 @@ class ConfigFileTest {
         EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder()
                 .failoverTimeout(Duration.ofSeconds(20))
                 .configFile(sentinelConf)
-                .configFile(write("redis.conf", "requirepass pw"))
+                .configFile(write("redis.conf", "requirepass pw", "masterauth pw"))
                 .runScripts();
         assertThat(builder.spec().nodeTimeout()).hasSeconds(4);
         assertThat(builder.spec().failoverTimeout()).contains(Duration.ofSeconds(20));

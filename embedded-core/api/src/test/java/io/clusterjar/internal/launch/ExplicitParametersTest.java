@@ -109,7 +109,7 @@ class ExplicitParametersTest {
             assertThat(refused).as(setting).hasMessageContaining(key.configName());
         } catch (StartFailedException effect) {
             assertThat(key).as(setting).isIn(ConfigKey.REQUIREPASS, ConfigKey.MASTERAUTH);
-            assertThat(effect).hasMessageContaining("WRONGPASS");
+            assertThat(effect.getMessage()).containsAnyOf("WRONGPASS", "NOAUTH");
         }
     }
 
@@ -153,16 +153,6 @@ class ExplicitParametersTest {
                 assertThat(configOf(redis.sentinel(0)).text(ConfigKey.TLS_CA_CERT_FILE))
                         .isEqualTo(own);
             }
-        }
-    }
-
-    @Test
-    void shouldListMasterauthWhenTheDefaultUserCannotReplicate() throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("redis.conf"), "requirepass p\nmasterauth p\nuser default on >p ~* +@read\n");
-        try (EmbeddedRedis redis =
-                EmbeddedRedis.builder().replicas(1).configFile(file).startStepped(1)) {
-            assertThat(redis.overriddenDirectives()).singleElement().asString().contains(":2: masterauth ***");
         }
     }
 }

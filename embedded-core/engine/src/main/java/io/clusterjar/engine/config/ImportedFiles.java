@@ -3,6 +3,7 @@ package io.clusterjar.engine.config;
 import io.clusterjar.engine.port.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the entries of {@code overridden} that change the role or the address of a server
  * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
  * @param passed the directives of a later release that take effect, as byte strings
- * @param unchecked a description of each setting that a test supplies or replaces, and therefore does not check
+ * @param operator the user and password, as byte strings, with which the masters of a test cluster move keys and search;
+ *     empty for {@code masteruser} and {@code masterauth}
  */
 public record ImportedFiles(
         @Nullable String acl,
@@ -30,7 +32,7 @@ public record ImportedFiles(
         List<String> warnings,
         TlsSettings.@Nullable Outgoing masterTls,
         List<String> passed,
-        List<String> unchecked) {
+        List<String> operator) {
     static final ImportedFiles NONE = new ImportedFiles(null, "", null, List.of());
 
     /**
@@ -40,11 +42,16 @@ public record ImportedFiles(
      * @param aclFile the full name of the ACL file, or empty
      * @param users {@code file:line} for the first {@link ServerConfig#users()}
      * @param renames {@code file:line} for the first {@link ServerConfig#commandRenames()}
+     * @param configFiles the names of the top-level configuration files, or empty
+     * @param lines the location and masked text of a test's directives and ACL lines, by subject: {@code masterauth},
+     *     {@code user app}, {@code rename-command config} or {@code sentinel auth-pass mymaster}
      */
-    public record Origins(String aclFile, List<String> users, List<String> renames) {
+    public record Origins(
+            String aclFile, List<String> users, List<String> renames, String configFiles, Map<String, String> lines) {
         public Origins {
             users = List.copyOf(users);
             renames = List.copyOf(renames);
+            lines = Map.copyOf(lines);
         }
     }
 
@@ -52,7 +59,7 @@ public record ImportedFiles(
         overridden = List.copyOf(overridden);
         warnings = List.copyOf(warnings);
         passed = List.copyOf(passed);
-        unchecked = List.copyOf(unchecked);
+        operator = List.copyOf(operator);
     }
 
     /** Creates an instance without locations and without a certificate. */
@@ -62,7 +69,7 @@ public record ImportedFiles(
                 username,
                 password,
                 overridden,
-                new Origins("", List.of(), List.of()),
+                new Origins("", List.of(), List.of(), "", Map.of()),
                 false,
                 List.of(),
                 null,
@@ -75,7 +82,7 @@ public record ImportedFiles(
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
         return new ImportedFiles(
-                acl, username, password, all, origins, hasCertificate, warnings, masterTls, passed, unchecked);
+                acl, username, password, all, origins, hasCertificate, warnings, masterTls, passed, operator);
     }
 
     /** Returns a copy with another ACL file and other credentials. */
@@ -90,7 +97,7 @@ public record ImportedFiles(
                 warnings,
                 masterTls,
                 passed,
-                unchecked);
+                operator);
     }
 
     public ImportedFiles withOrigins(Origins newOrigins) {
@@ -104,22 +111,22 @@ public record ImportedFiles(
                 warnings,
                 masterTls,
                 passed,
-                unchecked);
+                operator);
     }
 
     public ImportedFiles withCertificate() {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, true, warnings, masterTls, passed, unchecked);
+                acl, username, password, overridden, origins, true, warnings, masterTls, passed, operator);
     }
 
     public ImportedFiles withWarnings(List<String> all) {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, all, masterTls, passed, unchecked);
+                acl, username, password, overridden, origins, hasCertificate, all, masterTls, passed, operator);
     }
 
     public ImportedFiles withMasterTls(TlsSettings.Outgoing files) {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, files, passed, unchecked);
+                acl, username, password, overridden, origins, hasCertificate, warnings, files, passed, operator);
     }
 
     /** Returns a copy with one more directive for a real server. */
@@ -127,15 +134,12 @@ public record ImportedFiles(
         List<String> all = new ArrayList<>(passed);
         all.add(line);
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, all, unchecked);
+                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, all, operator);
     }
 
-    /** Returns a copy that lists further unchecked settings. */
-    public ImportedFiles withUnchecked(List<String> more) {
-        List<String> all = new ArrayList<>(unchecked);
-        all.addAll(more);
+    public ImportedFiles withOperator(List<String> login) {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, passed, all);
+                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, passed, login);
     }
 
     boolean hasSameEffect(ImportedFiles other) {
@@ -143,6 +147,7 @@ public record ImportedFiles(
                 && hasCertificate == other.hasCertificate
                 && Objects.equals(masterTls, other.masterTls)
                 && passed.equals(other.passed)
+                && operator.equals(other.operator)
                 && username.equals(other.username)
                 && Objects.equals(password, other.password);
     }

@@ -601,6 +601,11 @@ public final class ServerConfig {
         return text.equals(latin1Values.get(key)) ? text : Bytes.toByteString(text);
     }
 
+    /** Replaces the {@code user} directives, which are byte strings. */
+    public void setUsers(List<String> all) {
+        users = List.copyOf(all);
+    }
+
     private void addUser(String line) {
         String user = ConfigValueCodec.splitArgs(line).get(0);
         String prefix = user + " ";

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated new connection that predicts authentication, ACL and unknown-command errors. It runs no command and
- * leaves no trace in statistics or in {@code ACL LOG}. Arguments have one char per byte. Used while the node is at a
- * safepoint.
+ * A simulated new connection that predicts authentication, ACL, arity and unknown-command errors. It runs no command
+ * and leaves no trace in statistics or in {@code ACL LOG}. Arguments have one char per byte. Used while the node is at
+ * a safepoint.
  */
 public final class DryRun {
     private final AccessControl access;
@@ -62,6 +62,9 @@ public final class DryRun {
         Command command = commands.find(args);
         if (command == null) {
             return unknown(request[0]);
+        }
+        if (!command.acceptsArgCount(words.length)) {
+            return Rejection.arity(command).textFor(false);
         }
         if (user == null) {
             return CallerChecks.NOAUTH.textFor(false);

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
@@ -51,7 +52,7 @@ public interface RedisInstance extends CommandServer {
     }
 
     /** For a server process: returns the error with which it would reject the deployment's replicas, or null. */
-    default @Nullable String replicaRejection() {
+    default @Nullable String replicaRejection(ServerConfig replica) {
         return null;
     }
 }

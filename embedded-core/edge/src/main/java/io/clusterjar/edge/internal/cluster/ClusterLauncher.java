@@ -76,6 +76,7 @@ public final class ClusterLauncher {
         Handles.settings(builder)
                 .addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsAsMaster()));
         Handles.settings(builder).parameters().implementBusProtection();
+        Handles.settings(builder).useFilesOfMachines();
         settings.modules().forEach(builder::modules);
         settings.parameters().forEach(parameter -> builder.config(parameter.getKey(), parameter.getValue()));
         settings.configFiles().forEach(builder::configFile);

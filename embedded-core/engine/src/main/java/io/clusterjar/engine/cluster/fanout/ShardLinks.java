@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster.fanout;
 import io.clusterjar.engine.client.RespLink;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.NodeLogin;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.port.net.Address;
@@ -119,10 +120,8 @@ final class ShardLinks {
         }
 
         private void authenticate(ServerConfig config) {
-            String password = config.text(ConfigKey.MASTERAUTH);
-            String user = config.text(ConfigKey.MASTERUSER);
-            if (!password.isEmpty()) {
-                List<String> auth = user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
+            List<String> auth = NodeLogin.ofOperator(config);
+            if (!auth.isEmpty()) {
                 // If authentication is required and fails, so does the next request.
                 send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), reply -> {});
             }

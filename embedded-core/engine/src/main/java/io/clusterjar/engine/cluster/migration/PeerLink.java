@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster.migration;
 import io.clusterjar.engine.client.RespLink;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.NodeLogin;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
@@ -11,6 +12,7 @@ import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A connection to the client port of the other node of a migration. It authenticates like a replica. */
@@ -26,12 +28,10 @@ final class PeerLink implements RespLink.Owner {
         Address address = new Address(peer.ip(), peer.port(tls));
         Listener endpoint = tls ? Listener.ofTlsClients(address) : Listener.ofClients(address);
         link = new RespLink(handler -> ports.net().connect(endpoint, handler), this);
-        byte[] password = Bytes.latin1(config.text(ConfigKey.MASTERAUTH));
-        byte[] user = Bytes.latin1(config.text(ConfigKey.MASTERUSER));
-        if (password.length > 0) {
-            byte[] auth = Bytes.latin1("AUTH");
+        List<String> auth = config.profile().isValkey() ? NodeLogin.ofReplica(config) : NodeLogin.ofOperator(config);
+        if (!auth.isEmpty()) {
             // If authentication is required and fails, so does the next request.
-            send(user.length == 0 ? new byte[][] {auth, password} : new byte[][] {auth, user, password}, reply -> {});
+            send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), reply -> {});
         }
     }
 
