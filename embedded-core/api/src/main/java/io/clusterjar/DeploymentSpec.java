@@ -163,7 +163,7 @@ public final class DeploymentSpec {
         return new DeploymentSpec(
                 cluster,
                 other,
-                launch.onFreePorts(other.nodes()),
+                launch.onFreePorts(other),
                 sentinels == null ? null : sentinels.resized(masters, replicasPerMaster),
                 engine,
                 managed);

@@ -52,7 +52,10 @@ public final class AnnotationBinder {
         return !Objects.deepEquals(value, attribute.getDefaultValue()) || (value instanceof Integer count && count > 0);
     }
 
-    /** Treats {@code requirepass} in {@code config} as the password, so that it is the default of {@code masterauth}. */
+    /**
+     * Treats {@code requirepass} in {@code config} as the password, so that it is the default of {@code masterauth}.
+     * A configuration file decides that itself.
+     */
     private static DeploymentDescription withPassword(DeploymentDescription description) {
         if (!(description.get("config") instanceof Map<?, ?> config
                 && config.get("requirepass") instanceof String password)) {
@@ -61,7 +64,7 @@ public final class AnnotationBinder {
         if (description.get("password") != null) {
             throw new IllegalArgumentException("password and requirepass in config are both set; remove one");
         }
-        if (password.isEmpty() || password.equals("\"\"")) {
+        if (password.isEmpty() || password.equals("\"\"") || description.get("configFile") != null) {
             return description;
         }
         List<Setting<?>> settings = new ArrayList<>(DeploymentDescription.of(description.mode())

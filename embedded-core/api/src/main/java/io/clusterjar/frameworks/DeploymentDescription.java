@@ -4,6 +4,7 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.settings.EngineOptions;
 import java.util.ArrayList;
@@ -134,8 +135,26 @@ public record DeploymentDescription(DeploymentMode mode, List<Setting<?>> settin
         try {
             return builder.start();
         } catch (IllegalArgumentException e) {
-            throw withLabels(e);
+            String message = withOptionNames(e);
+            throw withLabels(message.equals(e.getMessage()) ? e : new IllegalArgumentException(message, e));
+        } catch (StartFailedException e) {
+            String message = withOptionNames(e);
+            throw message.equals(e.getMessage()) ? e : new StartFailedException(message, e.getCause());
         }
+    }
+
+    /** Replaces the builder's methods in advice about files with attributes or properties. */
+    private String withOptionNames(RuntimeException error) {
+        String message = String.valueOf(error.getMessage());
+        if (!hasFiles()) {
+            return message;
+        }
+        boolean hasProperties = settings.stream().anyMatch(setting -> setting.label.startsWith("clusterjar."));
+        String replaced = message.replaceAll(
+                        "\\b(config|sentinelConfig)\\(\"([\\w-]+)\", (?:\"(\\w*)\"|(\\.\\.))\\)",
+                        hasProperties ? "clusterjar.$1.$2=$3$4" : "$1 = \"$2=$3$4\"")
+                .replace("password(..)", hasProperties ? "clusterjar.password" : "the attribute password");
+        return hasProperties ? replaced : replaced.replace(" tls()", " tls = true");
     }
 
     /** Replaces the option names in a builder's error about a combination of options. Other errors are unchanged. */

@@ -68,13 +68,18 @@ public record LaunchSpec(
         return withDefinitions(changed);
     }
 
-    /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
-    public LaunchSpec onFreePorts(int nodes) {
-        List<NodeDefinition> all = uniformNodes(configForAddedNodes(), new int[nodes]);
-        definitions.stream()
-                .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
-                .map(NodeDefinition::onFreePort)
-                .forEach(all::add);
+    /**
+     * Returns a copy with other numbers of Redis nodes, all on free ports. Masters are configured like the first node,
+     * and replicas like the last.
+     */
+    public LaunchSpec onFreePorts(ClusterLayout shape) {
+        ServerConfig master = configForAddedNodes();
+        ServerConfig replica = definitions.get(definitions.size() - 1).config().copy();
+        replica.set(ConfigKey.CLUSTER_PORT, 0);
+        List<NodeDefinition> all = new ArrayList<>();
+        for (int i = 0; i < shape.nodes(); i++) {
+            all.add(NodeDefinition.ofRedis(i, i < shape.masters() ? master : replica, 0));
+        }
         return withDefinitions(all);
     }
 

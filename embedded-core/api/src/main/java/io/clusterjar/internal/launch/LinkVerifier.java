@@ -158,10 +158,14 @@ public final class LinkVerifier {
         MonitoredMaster master = instance.master();
         List<String> auth = sentinel.sentinel().stateMachine().authCommand(instance);
         String loginError = link.login(auth);
-        List<String> requests = new ArrayList<>(isPeer ? List.of("PING") : List.of("PING", "INFO"));
+        List<String> requests = isPeer ? List.of("PING") : List.of("PING", "INFO");
         if (hasFiles(sentinel) || hasFiles(server)) {
-            requests.addAll(
-                    isPeer ? List.of("SENTINEL is-master-down-by-addr ip port epoch id") : forFailover(link, master));
+            requests = isPeer ? List.of("SENTINEL is-master-down-by-addr ip port epoch id") : forFailover(link, master);
+        }
+        String renamed = origins(server).lines().get("rename-command subscribe");
+        if (renamed != null && !isPeer && !master.sentinels().isEmpty()) {
+            throw new RejectedLinkException(renamed + ": real sentinels receive no messages under another name,"
+                    + " and never find each other. Do not rename or disable SUBSCRIBE");
         }
         for (String request : requests) {
             String error = rejection(link, master, request);
@@ -173,9 +177,9 @@ public final class LinkVerifier {
         }
     }
 
-    /** Returns the requests with which sentinels find each other and promote a replica. */
+    /** Returns the requests with which sentinels monitor a node, find each other and promote a replica. */
     private static List<String> forFailover(DryRun link, MonitoredMaster master) {
-        List<String> requests = new ArrayList<>();
+        List<String> requests = new ArrayList<>(List.of("PING", "INFO"));
         if (!master.sentinels().isEmpty()) {
             requests.add("SUBSCRIBE " + HELLO_CHANNEL);
             requests.add("PUBLISH " + HELLO_CHANNEL + " message");

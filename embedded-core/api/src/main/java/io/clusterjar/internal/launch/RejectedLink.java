@@ -66,8 +66,8 @@ record RejectedLink(
         text.append(withOriginalName(error, isLogin ? "AUTH" : command)).append("\". ");
         List<String> lines = isAboutName(cause) ? renameLines(command) : loginLines();
         if (!lines.isEmpty()) {
-            text.append("Real servers fail in the same way with:\n  ");
-            text.append(String.join("\n  ", lines)).append('\n');
+            text.append("Real servers fail in the same way with ");
+            text.append(String.join(" and ", lines)).append(". ");
         }
         String file = origins(from).configFiles();
         text.append(file.isEmpty() ? kind.adviceWithoutFile : advice(file, cause, command, request));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.DeploymentBuilder;
+import io.clusterjar.DeploymentSpec;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedRedis;
@@ -78,6 +79,7 @@ class FilesAsWrittenTest {
                 "user default on nopass ~* +@all | | redis.conf:1: user default | SUBSCRIBE __sentinel__:hello",
                 OPEN + " -replconf | | redis.conf:1: user default | REPLCONF",
                 "replica-priority 0 | | redis.conf:1: replica-priority 0 | no replica is ever promoted",
+                "rename-command SUBSCRIBE s | sentinel rename-command shop SUBSCRIBE s | redis.conf:1: | SUBSCRIBE",
                 OPEN + " -publish | | redis.conf:1: user default | PUBLISH __sentinel__:hello",
                 OPEN + " -slaveof | | redis.conf:1: user default | SLAVEOF",
                 OPEN + " -client | | redis.conf:1: user default | CLIENT KILL",
@@ -256,13 +258,15 @@ class FilesAsWrittenTest {
     @Test
     void shouldGiveEachNodeItsFileWhenAMastersAndAReplicasAreLoaded() throws IOException {
         String common = "requirepass hush;rename-command FLUSHALL \"\";user app on >hush-app ~* +get;";
-
-        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+        DeploymentSpec spec = EmbeddedRedis.builder()
                 .replicas(2)
                 .configFile(write("master.conf", common + "hz 20"))
                 .configFile(write("replica.conf", REPLICA + common + "masterauth hush"))
                 .configFile(write("test.conf", "timeout 7"))
-                .startStepped(1)) {
+                .spec();
+
+        spec.resized(1, 1).startStepped(1).close();
+        try (RedisDeployment redis = spec.startStepped(1)) {
             redis.reset();
             assertReplicates(redis);
             assertThat(redis.nodes()).extracting(node -> parameter(node, "hz")).containsExactly("20", "10", "10");
