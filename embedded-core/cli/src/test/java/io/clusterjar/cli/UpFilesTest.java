@@ -70,6 +70,15 @@ class UpFilesTest {
     }
 
     @Test
+    void shouldNameTheLineAndTheFlagWhenTheFileLacksALogin() throws Exception {
+        try (Invocation up = up("--standalone --replicas 1", "requirepass hush")) {
+            assertThat(up.fails(1))
+                    .contains(".conf:1: requirepass ***", "state it with --config masterauth=VALUE")
+                    .doesNotContain("hush");
+        }
+    }
+
+    @Test
     void shouldAcceptASecretAsAParameterWhenAFileLacksIt() throws Exception {
         try (Invocation up = up(
                 "--standalone --replicas 1 --config masterauth=hush", "requirepass hush;repl-diskless-sync-delay 5")) {
