@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.LoadedNames;
 import io.clusterjar.frameworks.RedissonScripts;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.util.ArrayList;
@@ -131,8 +132,11 @@ final class ApplicationConnector {
     /** Publishes the connection properties. */
     void publish(RedisDeployment started) {
         login = ConnectionProperties.withdraw(context.getEnvironment()).validIn(started);
-        ConnectionProperties.publish(started, context.getEnvironment(), login);
         if (completed) { // Until then, the application can add property sources.
+            ClientLogin.checkProperties(context.getEnvironment(), started);
+        }
+        ConnectionProperties.publish(started, context.getEnvironment(), login);
+        if (completed) {
             KeptSslBundle.validate(context.getEnvironment(), started);
         }
     }
@@ -178,10 +182,12 @@ final class ApplicationConnector {
         RootBeanDefinition definition = new RootBeanDefinition(type);
         definition.setInstanceSupplier(() -> {
             RedisDeployment started = deployment.get();
-            ClientLogin kept = replaced.size() == 1
-                    ? ClientLogin.ofDetails(type, beans.getBean(replaced.get(0)))
-                            .validIn(started)
-                    : login;
+            ClientLogin kept = login;
+            if (replaced.size() == 1) {
+                Object own = beans.getBean(replaced.get(0));
+                LoadedNames.requireMaster(started, ClientLogin.masterInDetails(type, own));
+                kept = ClientLogin.ofDetails(type, own).checkedIn(started);
+            }
             return ConnectionDetailsBean.create(type, started, context, kept);
         });
         definition.setPrimary(true);

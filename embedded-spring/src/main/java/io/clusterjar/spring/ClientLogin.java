@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.LoadedNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -55,9 +56,30 @@ record ClientLogin(ClientCredentials credentials, int database) {
                 server != null && get(serverType, server, "getDatabase") instanceof Integer database ? database : 0);
     }
 
+    /** Returns the master that a connection details bean names, or null. */
+    static @Nullable String masterInDetails(Class<?> type, Object details) {
+        Object sentinel = get(type, details, "getSentinel");
+        return sentinel == null
+                ? null
+                : (String) get(ConnectionDetailsBean.nested(type, "Sentinel"), sentinel, "getMaster");
+    }
+
     /** Returns this login with the deployment's credentials, unless the deployment defines the user. */
     ClientLogin validIn(RedisDeployment deployment) {
         return new ClientLogin(credentials.validIn(deployment), database);
+    }
+
+    /** Like {@link #validIn}, but throws if a loaded file lacks the user. */
+    ClientLogin checkedIn(RedisDeployment deployment) {
+        LoadedNames.requireUser(deployment, credentials);
+        return validIn(deployment);
+    }
+
+    /** Throws if a loaded file lacks a user or the master that the application's properties name. */
+    static void checkProperties(Environment environment, RedisDeployment deployment) {
+        LoadedNames.requireUser(deployment, of(environment).credentials());
+        LoadedNames.requireSentinelUser(deployment, property(environment, "sentinel.username"));
+        LoadedNames.requireMaster(deployment, ConnectionProperties.ownMasterName(environment));
     }
 
     /** Returns an application property, or an empty string. Unresolvable placeholders are left unchanged. */

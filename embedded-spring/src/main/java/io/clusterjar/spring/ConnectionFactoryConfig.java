@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.env.Environment;
+import org.springframework.data.redis.connection.NamedNode;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration.ClusterConfiguration;
@@ -151,8 +152,8 @@ final class ConnectionFactoryConfig {
     /** Returns a configuration for the deployment that keeps the other settings of {@code own}. */
     private static RedisConfiguration create(
             RedisDeployment deployment, RedisConfiguration own, Environment environment) {
-        RedisConfiguration created = topologyOf(ConnectionInfo.of(deployment), own, environment);
-        ClientLogin login = loginOf(own).validIn(deployment);
+        RedisConfiguration created = topologyOf(deployment, own, environment);
+        ClientLogin login = loginOf(own).checkedIn(deployment);
         ((WithAuthentication) created).setUsername(login.credentials().user());
         ((WithAuthentication) created)
                 .setPassword(RedisPassword.of(login.credentials().passwordOrNull()));
@@ -162,7 +163,9 @@ final class ConnectionFactoryConfig {
         return created;
     }
 
-    private static RedisConfiguration topologyOf(ConnectionInfo info, RedisConfiguration own, Environment environment) {
+    private static RedisConfiguration topologyOf(
+            RedisDeployment deployment, RedisConfiguration own, Environment environment) {
+        ConnectionInfo info = ConnectionInfo.of(deployment);
         List<SeedAddress> seeds = info.seeds();
         if (info.mode() == DeploymentMode.CLUSTER) {
             RedisClusterConfiguration cluster = new RedisClusterConfiguration();
@@ -174,7 +177,9 @@ final class ConnectionFactoryConfig {
         }
         if (info.mode() == DeploymentMode.SENTINEL) {
             RedisSentinelConfiguration sentinel = new RedisSentinelConfiguration();
-            sentinel.master(ConnectionProperties.masterName(info, environment));
+            NamedNode named = own instanceof SentinelConfiguration original ? original.getMaster() : null;
+            sentinel.master(
+                    ConnectionProperties.masterName(deployment, environment, named == null ? null : named.getName()));
             info.sentinels().forEach(node -> sentinel.addSentinel(new RedisNode(node.host(), node.port())));
             ClientCredentials credentials = info.sentinelCredentials();
             sentinel.setSentinelUsername(credentials.user());

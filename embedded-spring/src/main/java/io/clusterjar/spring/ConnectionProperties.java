@@ -6,12 +6,14 @@ import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.LoadedNames;
 import io.clusterjar.frameworks.SeedAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -103,14 +105,27 @@ final class ConnectionProperties {
 
     /** Returns the application's {@code sentinel.master} if the deployment has that master, and otherwise the first. */
     static String masterName(ConnectionInfo info, Environment environment) {
-        if (info.masterNames().size() == 1) {
-            return info.masterName();
-        }
+        String own = ownMasterName(environment);
+        return info.masterNames().contains(own) ? own : info.masterName();
+    }
+
+    /** Returns the master for a client whose configuration names one. A loaded {@code sentinel.conf} must have it. */
+    static String masterName(RedisDeployment deployment, Environment environment, @Nullable String configured) {
+        LoadedNames.requireMaster(deployment, configured);
+        ConnectionInfo info = ConnectionInfo.of(deployment);
+        return configured != null
+                        && LoadedNames.definesMasters(deployment)
+                        && info.masterNames().contains(configured)
+                ? configured
+                : masterName(info, environment);
+    }
+
+    /** Returns the application's {@code sentinel.master}, or an empty string. */
+    static String ownMasterName(Environment environment) {
         try {
-            String own = environment.getProperty(PREFIX + "sentinel.master", "").strip();
-            return info.masterNames().contains(own) ? own : info.masterName();
+            return environment.getProperty(PREFIX + "sentinel.master", "").strip();
         } catch (IllegalArgumentException e) {
-            return info.masterName(); // A placeholder that is circular, or that only production can resolve.
+            return ""; // A placeholder that is circular, or that only production can resolve.
         }
     }
 

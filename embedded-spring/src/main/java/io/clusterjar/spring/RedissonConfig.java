@@ -5,6 +5,7 @@ import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.LoadedNames;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -73,7 +74,8 @@ final class RedissonConfig {
         if (!reaches) {
             addresses = info.entryPoints();
             if (mode == Mode.SENTINEL) {
-                servers.setPropertyValue("masterName", ConnectionProperties.masterName(info, environment));
+                String named = (String) servers.getPropertyValue("masterName");
+                servers.setPropertyValue("masterName", ConnectionProperties.masterName(deployment, environment, named));
             }
             if (servers.isWritableProperty("natMapper")) { // It maps to production addresses.
                 Object defaults = BeanUtils.instantiateClass(servers.getWrappedClass());
@@ -142,7 +144,9 @@ final class RedissonConfig {
             Mode mode, @Nullable ClientCredentials inUrl, RedisDeployment deployment, ConnectionInfo info) {
         DirectFieldAccessor servers = servers(mode);
         ClientCredentials configured = ClientCredentials.of(text(servers, "username"), text(servers, "password"));
-        ClientCredentials credentials = (inUrl == null ? configured : inUrl).validIn(deployment);
+        ClientCredentials own = inUrl == null ? configured : inUrl;
+        LoadedNames.requireUser(deployment, own);
+        ClientCredentials credentials = own.validIn(deployment);
         set(servers, "username", credentials.user());
         set(servers, "password", credentials.passwordOrNull());
         if (mode == Mode.SENTINEL && info.mode() == DeploymentMode.SENTINEL) {

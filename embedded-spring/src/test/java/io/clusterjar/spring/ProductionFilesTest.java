@@ -15,7 +15,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** Applications whose Redis is configured by files that disable the default user. */
-@SpringBootTest(classes = SampleApplication.class)
+@SpringBootTest(
+        classes = SampleApplication.class,
+        properties = {"spring.data.redis.username=shop", "spring.data.redis.password=shop-secret"})
 @EmbeddedRedisSentinel(
         configFile = {"classpath:production/redis.conf", "classpath:production/sentinel.conf"},
         initialData = "classpath:production/carts.redis")
@@ -43,6 +45,7 @@ class ProductionFilesTest {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class)
                 .properties(
                         "clusterjar.enabled=true",
+                        "clusterjar.password=shop-secret",
                         "clusterjar.config-file=classpath:production/redis.conf",
                         "clusterjar.acl-file=classpath:production/users.acl",
                         "clusterjar.initial-data=classpath:production/carts.redis")

@@ -19,9 +19,14 @@ public record ClientCredentials(@Nullable String user, String password) {
         return new ClientCredentials(user == null || user.isEmpty() ? null : user, password == null ? "" : password);
     }
 
-    /** Returns these credentials if the deployment defines their user, or else the deployment's own. */
+    /**
+     * Returns these credentials if the deployment defines their user, or else the deployment's own. Those never replace
+     * a login if they would bypass the users of a loaded file.
+     */
     public ClientCredentials validIn(RedisDeployment deployment) {
-        return isDefinedIn(deployment) ? this : of(deployment.username(), deployment.password());
+        return isDefinedIn(deployment) || LoadedNames.usesAddedUser(deployment)
+                ? this
+                : of(deployment.username(), deployment.password());
     }
 
     /** Returns true if these credentials name an ACL user of the deployment, other than the default user. */
