@@ -13,7 +13,8 @@
  * ({@code spring.redis.*} in Spring Boot 2.7) with the highest precedence. The application keeps its database number,
  * and its user name and password if the deployment defines that user. With {@code clusterjar.keep-ssl-bundle=true}, it
  * also keeps its SSL bundle. The login can be in {@code url}, in {@code username} and {@code password}, in a
- * {@code RedisConfiguration} or connection details bean, or in Redisson's configuration.
+ * {@code RedisConfiguration} or connection details bean, or in Redisson's configuration. The context fails if it names
+ * a user or a master that a loaded ACL file or {@code sentinel.conf} lacks.
  *
  * <p>The auto-configured connection factory and the client of Redisson's starter use the deployment, whatever the
  * application's properties, configuration beans and customizers name. Clients that the application builds are not
