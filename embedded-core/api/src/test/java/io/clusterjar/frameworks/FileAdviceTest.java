@@ -53,7 +53,9 @@ class FileAdviceTest {
 
     @Test
     void shouldNameThePropertyWhenTheFileLacksTlsReplication() throws IOException {
-        DeploymentDescription description = properties(write("port 0\ntls-port 6379"));
+        Files.writeString(directory.resolve("a.pem"), "");
+        DeploymentDescription description = properties(
+                write("port 0\ntls-port 6379\ntls-cert-file a.pem\ntls-key-file a.pem\ntls-ca-cert-file a.pem"));
 
         assertThatThrownBy(() -> start(description)).hasMessageEndingWith("use clusterjar.config.tls-replication=yes");
     }

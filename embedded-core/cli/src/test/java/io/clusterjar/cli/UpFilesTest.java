@@ -78,6 +78,24 @@ class UpFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--standalone --replicas 1 | requirepass hush | '' | --config masterauth=VALUE",
+                "--standalone --replicas 1 | masterauth hush | '' | state it with --password",
+                "--sentinel | requirepass hush;masterauth hush | sentinel monitor m 127.0.0.1 6379 2"
+                        + " | --sentinel-config auth-pass=VALUE",
+                "--sentinel | replica-priority 0 | '' | --config replica-priority=VALUE"
+            })
+    void shouldNameTheFlagWhenTheFilesCannotFailOver(String flags, String nodes, String sentinels, String remedy)
+            throws Exception {
+        try (Invocation up = up(flags, nodes, sentinels)) {
+            assertThat(up.exitCode()).isNotZero();
+            assertThat(up.err()).contains(".conf:1: ", remedy).doesNotContain("hush").doesNotContainPattern("\\w\\(");
+        }
+    }
+
     @Test
     void shouldAcceptASecretAsAParameterWhenAFileLacksIt() throws Exception {
         try (Invocation up = up(

@@ -143,22 +143,27 @@ class AccessAndFilesTest {
     }
 
     @Test
-    void shouldNameThisArtifactWhenATestDeploymentDropsTheRoleOrAddress() throws IOException {
-        startTestDeployment(file("redis.conf", "port 6379", "daemonize yes"));
-        assertThat(CapturedLog.lines()).isEmpty();
-
-        startTestDeployment(file("redis.conf", "bind 127.0.0.1", "slaveof 127.0.0.1 1"));
-        assertThat(CapturedLog.lines())
-                .allMatch(line -> line.startsWith("WARNING") && line.contains("clusterjar-edge"))
-                .satisfiesExactly(line -> assertThat(line).contains("redis.conf:1: bind"), line -> assertThat(line)
-                        .contains("redis.conf:2: slaveof"));
+    void shouldIncludeTheNamedFileWhenANamesakeIsBesideTheConfiguration(@TempDir Path etc) throws IOException {
+        Path named = Files.writeString(etc.resolve("common.conf"), "maxmemory 64mb");
+        file("common.conf", "maxmemory 32mb");
+        Path file = file("redis.conf", "include '" + named + "'", "daemonize maybe");
+        try (EdgeRedis edge = edge().configFile(file).start();
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
+            assertThat(jedis.configGet("maxmemory")).containsValue("67108864");
+        }
     }
 
-    private static void startTestDeployment(Path file) {
-        EmbeddedRedis.builder()
+    @Test
+    void shouldLogNothingWhenATestDeploymentDropsTheRoleOrAddress() throws IOException {
+        Path file = file("redis.conf", "bind 127.0.0.1", "slaveof 127.0.0.1 1");
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .engine(NodeEngine.EMBEDDED)
                 .configFile(file)
-                .start()
-                .close();
+                .start()) {
+            assertThat(redis.overriddenDirectives())
+                    .satisfiesExactly(line -> assertThat(line).contains("redis.conf:1: bind"), line -> assertThat(line)
+                            .contains("redis.conf:2: slaveof"));
+        }
+        assertThat(CapturedLog.lines()).isEmpty();
     }
 }

@@ -117,9 +117,9 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
     /** Returns true if protected mode refuses the clients that connect to this host of the machine. */
     public boolean isProtectedAt(String host) {
         return config.localHosts().contains(host)
-                && !config.localHosts().covering(host).contains(LOOPBACK)
+                && !new Address(config.localHosts().covering(host).get(0), 0).isLoopback()
                 && config.flag(ConfigKey.PROTECTED_MODE)
-                && config.password().isEmpty();
+                && DefaultUser.isNoPass(config);
     }
 
     NodeDefinition with(ServerConfig other) {

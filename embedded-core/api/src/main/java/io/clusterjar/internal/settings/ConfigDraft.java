@@ -200,6 +200,11 @@ public final class ConfigDraft {
         engine = options;
     }
 
+    /** Returns true if the servers already run, and keep their own values of the parameters that are not set. */
+    boolean isForExternalServers() {
+        return engine.resolve() == NodeEngine.EXTERNAL;
+    }
+
     /** Returns true if a setting names this parameter of a later release. */
     boolean setsLater(String name) {
         return laterDirectives.stream().anyMatch(later -> later.name().equalsIgnoreCase(name));

@@ -7,7 +7,6 @@ import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The directives of a user's configuration file, with every {@code include} expanded. Immutable. */
 final class ConfigFile {
-    private static final IncludePattern.Tree<UserFile> TREE = new UserTree();
-
     private final UserFile root;
+    private final FileLookup lookup;
     private final List<Directive> directives = new ArrayList<>();
 
     /** A line, and the file that contains it. */
@@ -59,11 +57,13 @@ final class ConfigFile {
     /**
      * Reads a file and those that it includes.
      *
+     * @param production true if this machine is the one that the absolute paths refer to
      * @throws IllegalArgumentException if it cannot be read
      * @throws io.clusterjar.engine.config.FatalConfigException if a line is malformed or an include fails
      */
-    ConfigFile(UserFile root) {
+    ConfigFile(UserFile root, boolean production) {
         this.root = root;
+        lookup = new FileLookup(root, !production);
         new RedisConfParser(new ServerConfig(), new Collector(), true).read(open(root));
     }
 
@@ -83,40 +83,8 @@ final class ConfigFile {
     /** Returns the existing file that a directive's argument names, or null. */
     @Nullable
     UserFile find(Directive directive) {
-        List<UserFile> found = find(directive.file(), directive.argument(0));
+        List<UserFile> found = lookup.find(directive.file(), directive.argument(0));
         return found.isEmpty() ? null : found.get(0);
-    }
-
-    /**
-     * Finds the files for a name in a directive. A relative name starts at the file with the directive, or else at the
-     * top-level file. A production path that does not exist on this machine is looked up there by its last elements.
-     */
-    private List<UserFile> find(UserFile from, String name) {
-        String slashes = name.replace(File.separatorChar, '/');
-        List<String> candidates = new ArrayList<>();
-        if (!slashes.startsWith("//")) { // Windows would contact the host of a UNC path
-            candidates.add(slashes);
-        }
-        if (slashes.matches("(/|[A-Za-z]:/).*")) {
-            for (int at = slashes.indexOf('/'); at >= 0; at = slashes.indexOf('/', at + 1)) {
-                String tail = slashes.substring(at + 1);
-                // A tail such as *.conf would match unrelated files.
-                if (!tail.isEmpty() && !tail.startsWith("/") && !IncludePattern.isPattern(tail.split("/", 2)[0])) {
-                    candidates.add(tail);
-                }
-            }
-        }
-        for (String candidate : candidates) {
-            for (UserFile beside : List.of(from, root)) {
-                List<UserFile> found = IncludePattern.expand(TREE, beside.child(".."), candidate).stream()
-                        .filter(file -> file.exists() && (candidate.equals(slashes) || !file.equals(from)))
-                        .toList();
-                if (!found.isEmpty()) {
-                    return found;
-                }
-            }
-        }
-        return List.of();
     }
 
     /** Reads a text file. Refuses a pipe or device, because reading it could block. */
@@ -150,7 +118,7 @@ final class ConfigFile {
         @Override
         public void include(String pattern, Consumer<IncludeStack.File> reader) {
             UserFile including = current;
-            List<UserFile> found = find(including, pattern);
+            List<UserFile> found = lookup.find(including, pattern);
             if (found.isEmpty() && !IncludePattern.isPattern(pattern)) {
                 throw new IllegalArgumentException(
                         "include " + pattern + ": No such file. Correct the path, or put the file beside " + including);
@@ -170,23 +138,6 @@ final class ConfigFile {
         @Override
         public String versionOption() {
             throw new AssertionError("parameters are intercepted");
-        }
-    }
-
-    private static final class UserTree implements IncludePattern.Tree<UserFile> {
-        @Override
-        public UserFile resolve(UserFile directory, String name) {
-            return directory.child(name);
-        }
-
-        @Override
-        public List<String> list(UserFile directory) {
-            return directory.list();
-        }
-
-        @Override
-        public boolean isFile(UserFile file) {
-            return file.exists() && !file.isDirectory();
         }
     }
 }

@@ -51,7 +51,6 @@ final class ConfigImport implements RedisConfParser.Host {
     private final Set<ConfigKey> applied = EnumSet.noneOf(ConfigKey.class);
     private final ModuleFilter modules;
     private final boolean hasExplicitAcl;
-    private final List<String> warnings = new ArrayList<>();
     private final String fileNames;
     /** The {@code user} and {@code rename-command} lines whose subject a later file has too. */
     private final Set<Integer> superseded = new HashSet<>();
@@ -170,9 +169,6 @@ final class ConfigImport implements RedisConfParser.Host {
                 overridden.add(directive.overridden("a later file overrides it"));
             } else if (reason != null) {
                 overridden.add(directive.overridden(reason));
-                if ((key == ConfigKey.REPLICAOF || key == ConfigKey.BIND) && !draft.sets(key)) {
-                    warnings.add(directive.overridden(reason));
-                }
             } else if (key == ConfigKey.REPLICAOF) {
                 useMaster(directive);
             } else if (key != null && namesFile(key, directive)) {
@@ -209,10 +205,7 @@ final class ConfigImport implements RedisConfParser.Host {
     private ServerConfig withOrigins(Map<String, String> lines) {
         Origins origins = new Origins(
                 Objects.toString(aclFile, ""), userLines, renameLines, production ? "" : fileNames, lines);
-        config.imported(config.imported()
-                .withOverridden(overridden)
-                .withOrigins(origins)
-                .withWarnings(warnings));
+        config.imported(config.imported().withOverridden(overridden).withOrigins(origins));
         return config;
     }
 

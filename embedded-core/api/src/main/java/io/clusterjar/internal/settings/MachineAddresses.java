@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MachineAddresses {
     private static final String LOOPBACK = "127.0.0.1";
+    private static final Set<String> ALL_IPV4 = Set.of("*", "0.0.0.0");
+    private static final Set<String> ALL_IPV6 = Set.of("::*", "::");
+    /** Redis' limit. */
+    private static final int MAX_BIND_ADDRESSES = 16;
 
     private MachineAddresses() {}
 
@@ -150,21 +154,37 @@ public final class MachineAddresses {
      * become optional, so that a port that is in use there does not fail the start.
      */
     private static void addToLoopback(ServerConfig config, Set<String> warnings) {
+        List<String> hosts = boundHosts(config);
+        boolean splitsWildcard = !Collections.disjoint(hosts, ALL_IPV6)
+                && Collections.disjoint(hosts, ALL_IPV4)
+                && !ALL_IPV6.containsAll(hosts);
         List<String> beyond = boundBeyondLoopback(config);
-        if (beyond.isEmpty()
-                || boundHosts(config).contains(LOOPBACK)
-                || beyond.stream().anyMatch(MachineAddresses::isWildcard)) {
+        if (!splitsWildcard
+                && (beyond.isEmpty()
+                        || hosts.contains(LOOPBACK)
+                        || beyond.stream().anyMatch(MachineAddresses::isWildcard))) {
             return;
         }
-        StringBuilder bind = new StringBuilder(LOOPBACK);
-        for (String host : beyond) {
-            if (!config.localHosts().contains(host)) {
+        LocalHosts local = config.localHosts();
+        Set<String> optional = new LinkedHashSet<>();
+        for (String host : hosts) {
+            if (!beyond.contains(host)) {
+                optional.add(new Address(host, 0).connectable().host());
+            } else if (local.contains(host)) {
+                optional.add(local.covering(host).contains(LOOPBACK) ? LOOPBACK : host);
+            } else if (!isWildcard(host)) {
                 warnings.add("bind=" + host + " is not an address of this machine, so no server listens there."
                         + " Bind one of its addresses, or 0.0.0.0");
-            } else if (!config.localHosts().covering(host).contains(LOOPBACK)) {
-                bind.append(" -").append(host);
             }
         }
+        if (splitsWildcard) {
+            // Java's IPv6 wildcard also takes IPv4, so it cannot share a port with another address.
+            optional.add("::1");
+            optional.addAll(local.routableIpv6());
+        }
+        optional.remove(LOOPBACK);
+        StringBuilder bind = new StringBuilder(LOOPBACK);
+        optional.stream().limit(MAX_BIND_ADDRESSES - 1).forEach(host -> bind.append(" -").append(host));
         config.set(ConfigKey.BIND, bind.toString());
     }
 }

@@ -110,7 +110,7 @@ public final class NodeSettings {
             List<ConfigFile> nodeFiles = new ArrayList<>();
             List<ConfigFile> sentinelFiles = new ArrayList<>();
             for (UserFile location : configFiles) {
-                ConfigFile file = new ConfigFile(location);
+                ConfigFile file = new ConfigFile(location, isProduction());
                 Directive sentinel = file.firstSentinelDirective();
                 if (sentinel != null && !hasSentinels) {
                     throw sentinel.line()
@@ -129,6 +129,10 @@ public final class NodeSettings {
                 Resolved role = new Resolved(config, merger, logins, sentinelFiles);
                 master = master == null ? role : master;
                 master.roles.add(role);
+            }
+            if (!nodeFiles.isEmpty() && !isProduction() && !hasMachineFiles) {
+                FileRoles.split(nodeFiles).forEach(role -> ParameterCheck.check(role, profile, parameters, tls));
+                Objects.requireNonNull(master).roles.forEach(Resolved::useDefaultSavePoints);
             }
             return Objects.requireNonNull(master);
         } catch (FatalConfigException e) {
@@ -193,6 +197,13 @@ public final class NodeSettings {
             boolean isFromFile = !certificate.isEmpty() && !parameters.sets(ConfigKey.TLS_CERT_FILE);
             if (isFromFile || certificate.equals(tlsCertificate)) {
                 config.imported(config.imported().withCertificate());
+            }
+        }
+
+        /** Gives the nodes of a {@code redis.conf} the save points that Redis has without a {@code save} line. */
+        private void useDefaultSavePoints() {
+            if (!sets(ConfigKey.SAVE) && !parameters.isForExternalServers()) {
+                config.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
             }
         }
 
@@ -368,6 +379,7 @@ public final class NodeSettings {
             ConfigImport merger = new ConfigImport(sentinelFiles, null, own, config.profile(), TlsMode.INHERITED);
             ServerConfig sentinel = merger.merge(new FileLogins(FileLogins.Supplied.NONE, null));
             tlsLinks().checkSentinels(merger.files(), own, hasReplicas, hasPeers);
+            ParameterCheck.check(sentinelFiles, config.profile(), own, tls);
             return sentinel;
         }
 
@@ -389,6 +401,9 @@ public final class NodeSettings {
                         .forEach(directives::add);
             }
             try {
+                if (!sentinelFiles.isEmpty()) {
+                    SentinelLineCheck.check(sentinelFiles, config.profile(), explicit);
+                }
                 return new SentinelImport(
                         directives,
                         explicit::contains,

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -33,7 +34,7 @@ public final class SentinelImport {
     }
 
     /**
-     * Validates and sorts the directives.
+     * Sorts directives that have passed {@link SentinelLineCheck}, and validates the values that are applied.
      *
      * @param isExplicit tests whether the builder sets an option
      * @param password the effect of {@code password(..)}
@@ -80,7 +81,6 @@ public final class SentinelImport {
     }
 
     private void monitor(Directive directive) {
-        requireArguments(directive, "NAME HOST PORT QUORUM");
         String name = directive.argument(1);
         String quorum = directive.argument(4);
         if (!name.matches("[A-Za-z0-9._-]+")) {
@@ -89,20 +89,18 @@ public final class SentinelImport {
         if (!quorum.matches("0*[1-9][0-9]*") || quorum.length() > MAX_QUORUM_DIGITS) {
             throw new IllegalArgumentException("quorum=" + quorum + " must be 1 or more");
         }
-        if (masters.put(name, new Master(Integer.parseInt(quorum))) != null) {
-            throw new IllegalArgumentException("duplicate master name " + name);
-        }
+        masters.put(name, new Master(Integer.parseInt(quorum)));
         overridden.add(directive.overridden("the address is that of the deployment's master"));
     }
 
     private void rename(Directive directive) {
-        Master master = masters.get(directive.argument(1));
+        Master master = Objects.requireNonNull(masters.get(directive.argument(1)));
         String command = directive.argument(2).toUpperCase(Locale.ROOT);
-        if (master == null || directive.line().arguments().size() != 4) {
-            overridden.add(directive.overridden("expected a monitored master, a command and its new name"));
-        } else if (master.renames().putIfAbsent(command, directive) != null) {
-            overridden.add(directive.overridden("an earlier line renames this command"));
-        } else if (!renameRules.applies(command, directive.argument(3))) {
+        Directive earlier = master.renames().put(command, directive);
+        if (earlier != null) {
+            overridden.add(earlier.overridden("a later file overrides it"));
+        }
+        if (!renameRules.applies(command, directive.argument(3))) {
             overridden.add(directive.overridden("sentinels use the rename-command directives of the nodes"));
         }
     }
@@ -132,7 +130,6 @@ public final class SentinelImport {
                     "announce-hostnames",
                     "sentinel-user",
                     "sentinel-pass" -> {
-                requireArguments(directive, "VALUE");
                 validator.accept(option, directive.argument(1));
                 globalOptions.put(option, directive.argument(1));
             }
@@ -143,22 +140,12 @@ public final class SentinelImport {
                     "primary-reboot-down-after-period",
                     "auth-user",
                     "auth-pass" -> {
-                requireArguments(directive, "NAME VALUE");
-                Master master = masters.get(directive.argument(1));
-                if (master == null) {
-                    throw new IllegalArgumentException("no sentinel monitor line names this master");
-                }
+                Master master = Objects.requireNonNull(masters.get(directive.argument(1)));
                 String name = option.replace("primary-", "master-");
                 validator.accept(name, directive.argument(2));
                 master.options().put(name, directive.argument(2));
             }
             default -> throw new IllegalArgumentException("Unrecognized sentinel configuration statement");
-        }
-    }
-
-    private static void requireArguments(Directive directive, String expected) {
-        if (directive.line().arguments().size() != 1 + expected.split(" ").length) {
-            throw new IllegalArgumentException("wrong number of arguments; expected " + expected);
         }
     }
 

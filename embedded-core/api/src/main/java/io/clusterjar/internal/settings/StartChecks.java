@@ -38,23 +38,12 @@ public final class StartChecks {
 
     private StartChecks() {}
 
-    /**
-     * Warns if a file's {@code replicaof} or {@code bind} is not applied, which is a mistake outside a test, and of
-     * skipped modules. A production node reports those with its ignored parameters.
-     */
+    /** Warns of skipped modules. A production node reports those with its ignored parameters. */
     public static void warnOfDroppedDirectives(LaunchSpec launch) {
         ServerConfig config = launch.definitions().get(0).config();
         if (!launch.production()) {
             config.skippedModuleDirectives().forEach(directive -> LazyLogger.of(StartChecks.class)
                     .log(Level.WARNING, launch.name() + ": not applied: " + directive));
-        }
-        for (String directive : config.imported().warnings()) {
-            LazyLogger.of(StartChecks.class)
-                    .log(
-                            Level.WARNING,
-                            launch.name() + ": not applied: " + directive
-                                    + ". In a test, use config(\"bind\", ..) for other addresses."
-                                    + " To run with replicaof and bind, use the artifact clusterjar-edge");
         }
     }
 

@@ -85,7 +85,7 @@ class ConfigFileTest {
         Path file = write(
                 "redis.conf",
                 "port 7000",
-                "cluster-enabled yes",
+                "cluster-enabled no",
                 "replicaof 127.0.0.1 1",
                 "logfile '" + log + "'",
                 "activedefrag yes",

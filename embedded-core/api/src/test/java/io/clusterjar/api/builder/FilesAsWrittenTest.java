@@ -34,7 +34,7 @@ class FilesAsWrittenTest {
     private static final String LOGIN = "requirepass hush;masterauth hush";
     private static final String AUTH_PASS = "sentinel auth-pass shop hush";
     private static final String TLS = "port 0;tls-port 6379";
-    private static final String SENTINEL_TLS = "tls-port 26379;tls-replication yes;tls-cert-file a.crt";
+    private static final String SENTINEL_TLS = "tls-port 26379;tls-replication yes";
     private static final String USERS = "user default off;user app on >hush-app ~* +@all -@admin;"
             + "user copy on >hush-copy +psync +replconf +ping;user watch on >hush-watch &* +@all";
     private static final String REPLICA_LOGIN = "masteruser copy;masterauth hush-copy";
@@ -346,8 +346,13 @@ class FilesAsWrittenTest {
                         + (lines == null ? "" : lines));
     }
 
+    /** Adds the certificates that Redis requires with TLS. Nodes in virtual time do not read them. */
     private Path write(String name, String lines) throws IOException {
-        return Files.writeString(directory.resolve(name), lines.replace(';', '\n') + "\n");
+        Files.writeString(directory.resolve("a.pem"), "");
+        String all = lines.contains("tls-")
+                ? lines + ";tls-cert-file a.pem;tls-key-file a.pem;tls-ca-cert-file a.pem"
+                : lines;
+        return Files.writeString(directory.resolve(name), all.replace(';', '\n') + "\n");
     }
 
     private static Object parameter(ClusterNode node, String name) {

@@ -42,7 +42,8 @@ final class AnnouncedHostScenarios {
 
     private static final String NAME = "redis.test";
     private static final String FORWARDED = "forwarded.test";
-    static final String HOSTS_FILE = "127.0.0.1 localhost " + FORWARDED + "\n" + HOST + " " + NAME + "\n";
+    static final String HOSTS_FILE =
+            "127.0.0.1 localhost " + FORWARDED + "\n" + HOST + " " + NAME + "\n127.0.1.1 " + BindScenarios.OWN_NAME + "\n";
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL = "0.0.0.0";
@@ -116,6 +117,7 @@ final class AnnouncedHostScenarios {
         all.put("bind of another machine", AnnouncedHostScenarios::bindOfAnotherMachine);
         all.put("port in use on the host", AnnouncedHostScenarios::portInUse);
         all.put("protected host", AnnouncedHostScenarios::protectedHost);
+        all.putAll(BindScenarios.all(scratch));
         all.put("unreachable host", () -> unreachable(new Layout(ALL, ELSEWHERE)));
         all.put("host that bind does not cover", () -> unreachable(new Layout(LOOPBACK, HOST)));
         all.put("IPv6 host with the IPv4 wildcard", () -> unreachable(new Layout(ALL, HOST_V6)));
@@ -188,7 +190,7 @@ final class AnnouncedHostScenarios {
         }
     }
 
-    private static Object firstMasterHost(EmbeddedSentinelBuilder builder) {
+    static Object firstMasterHost(EmbeddedSentinelBuilder builder) {
         try (EmbeddedSentinel redis = builder.start()) {
             return ((List<?>) redis.sentinel(0).execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")).get(0);
         }
@@ -374,7 +376,7 @@ final class AnnouncedHostScenarios {
                 .contains("cluster-announce-ip=" + layout.host + " is not an address");
     }
 
-    private static List<String> warningsOf(Executable action) throws Throwable {
+    static List<String> warningsOf(Executable action) throws Throwable {
         List<String> warnings = new CopyOnWriteArrayList<>();
         List<Logger> loggers = Stream.of("AnnouncedAddresses", "MachineAddresses")
                 .map(name -> Logger.getLogger("io.clusterjar.internal.settings." + name))

@@ -111,6 +111,30 @@ public final class Users {
         return keepsChannels;
     }
 
+    /**
+     * Defines a user of a configuration file, without any earlier rules.
+     *
+     * @throws AclRuleException with a text that quotes only an unknown command or category, because any other invalid
+     *     rule may be a password with a wrong prefix
+     */
+    public void define(String name, List<String> args) {
+        List<String> rules;
+        try {
+            rules = AclSyntax.mergeSelectors(args);
+        } catch (AclRuleException e) {
+            throw AclRuleException.of("Unmatched parenthesis in selector definition");
+        }
+        setUser(name, List.of("reset"));
+        for (int i = 0; i < rules.size(); i++) {
+            try {
+                apply(name, rules.get(i));
+            } catch (AclRuleException e) {
+                String rule = e.isUnknownName() ? "ACL SETUSER modifier '" + rules.get(i) + "'" : "rule " + (i + 1);
+                throw AclRuleException.of("Error in " + rule + ": " + e.text());
+            }
+        }
+    }
+
     /** Applies one rule to an existing user, or throws {@link AclRuleException}. */
     public void apply(String name, String rule) {
         User user = byName.get(name);

@@ -131,24 +131,12 @@ public final class ConfiguredUsers {
             String subject = location.isEmpty() ? "user=" + line.split("\\s", 2)[0] + " ***" : location + "user";
             throw new IllegalArgumentException(subject + " must start with a user name and have balanced quotes");
         }
-        String prefix = location + "user=" + tokens.get(0) + ": ";
-        List<String> rules;
         try {
-            rules = AclSyntax.mergeSelectors(tokens.subList(1, tokens.size()));
-        } catch (AclRuleException e) { // its text is the rule
-            throw new IllegalArgumentException(prefix + "Unmatched parenthesis in selector definition");
-        }
-        users.setUser(tokens.get(0), List.of("reset"));
-        for (int i = 0; i < rules.size(); i++) {
-            try {
-                users.apply(tokens.get(0), rules.get(i));
-            } catch (AclRuleException e) {
-                // Any other invalid rule may be a password with a missing or wrong prefix.
-                String rule = e.isUnknownName() ? "ACL SETUSER modifier '" + rules.get(i) + "'" : "rule " + (i + 1);
-                String later = laterRules(line).strip();
-                throw new IllegalArgumentException(
-                        prefix + "Error in " + rule + ": " + e.text() + (later.isEmpty() ? "" : ". " + later), e);
-            }
+            users.define(tokens.get(0), tokens.subList(1, tokens.size()));
+        } catch (AclRuleException e) {
+            String later = laterRules(line).strip();
+            throw new IllegalArgumentException(
+                    location + "user=" + tokens.get(0) + ": " + e.text() + (later.isEmpty() ? "" : ". " + later), e);
         }
     }
 

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param overridden a description of each directive that was not applied
  * @param origins the locations for error messages
  * @param hasCertificate true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate
- * @param warnings the entries of {@code overridden} that change the role or the address of a server
  * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
  * @param passed the directives of a later release that take effect, as byte strings
  * @param operator the user and password, as byte strings, with which the masters of a test cluster move keys and search;
@@ -29,7 +28,6 @@ public record ImportedFiles(
         List<String> overridden,
         Origins origins,
         boolean hasCertificate,
-        List<String> warnings,
         TlsSettings.@Nullable Outgoing masterTls,
         List<String> passed,
         List<String> operator) {
@@ -57,7 +55,6 @@ public record ImportedFiles(
 
     public ImportedFiles {
         overridden = List.copyOf(overridden);
-        warnings = List.copyOf(warnings);
         passed = List.copyOf(passed);
         operator = List.copyOf(operator);
     }
@@ -71,7 +68,6 @@ public record ImportedFiles(
                 overridden,
                 new Origins("", List.of(), List.of(), "", Map.of()),
                 false,
-                List.of(),
                 null,
                 List.of(),
                 List.of());
@@ -82,7 +78,7 @@ public record ImportedFiles(
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
         return new ImportedFiles(
-                acl, username, password, all, origins, hasCertificate, warnings, masterTls, passed, operator);
+                acl, username, password, all, origins, hasCertificate, masterTls, passed, operator);
     }
 
     /** Returns a copy with another ACL file and other credentials. */
@@ -94,7 +90,6 @@ public record ImportedFiles(
                 overridden,
                 origins,
                 hasCertificate,
-                warnings,
                 masterTls,
                 passed,
                 operator);
@@ -108,7 +103,6 @@ public record ImportedFiles(
                 overridden,
                 newOrigins,
                 hasCertificate,
-                warnings,
                 masterTls,
                 passed,
                 operator);
@@ -116,17 +110,12 @@ public record ImportedFiles(
 
     public ImportedFiles withCertificate() {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, true, warnings, masterTls, passed, operator);
-    }
-
-    public ImportedFiles withWarnings(List<String> all) {
-        return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, all, masterTls, passed, operator);
+                acl, username, password, overridden, origins, true, masterTls, passed, operator);
     }
 
     public ImportedFiles withMasterTls(TlsSettings.Outgoing files) {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, files, passed, operator);
+                acl, username, password, overridden, origins, hasCertificate, files, passed, operator);
     }
 
     /** Returns a copy with one more directive for a real server. */
@@ -134,12 +123,12 @@ public record ImportedFiles(
         List<String> all = new ArrayList<>(passed);
         all.add(line);
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, all, operator);
+                acl, username, password, overridden, origins, hasCertificate, masterTls, all, operator);
     }
 
     public ImportedFiles withOperator(List<String> login) {
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, passed, login);
+                acl, username, password, overridden, origins, hasCertificate, masterTls, passed, login);
     }
 
     boolean hasSameEffect(ImportedFiles other) {

@@ -850,7 +850,8 @@ public final class ServerConfig {
 
     /** Rejects a non-default value of an unsupported parameter. */
     private void requireSupported(ConfigKey key, boolean isDefault) {
-        String reason = isDefault || lenient ? null : UnsupportedParameters.rejectionReason(key);
+        boolean isOfProcess = key == ConfigKey.BIND_SOURCE_ADDR && workingDirectory != null;
+        String reason = isDefault || lenient || isOfProcess ? null : UnsupportedParameters.rejectionReason(key);
         if (reason != null) {
             throw new InvalidConfigException(reason);
         }

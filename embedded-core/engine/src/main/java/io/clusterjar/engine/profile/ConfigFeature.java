@@ -9,6 +9,10 @@ public enum ConfigFeature implements Feature {
     SORTED_CONFIG_GET(VALKEY_9_1),
     /** Any unknown directive counts as a module's parameter, not only one with a dot in its name. */
     UNPREFIXED_MODULE_PARAMETERS(REDIS_8_8),
+    /** {@code cluster-announce-ip} in a file must be an IP address or a valid host name. */
+    CHECKED_ANNOUNCE_IP(REDIS_8_8),
+    /** {@code dbfilename} and {@code cluster-config-file} in a file cannot be empty. */
+    REQUIRED_FILE_NAMES(VALKEY_9_1),
     /** An ACL file can have lines that start with {@code #}. */
     ACL_FILE_COMMENTS(REDIS_8_8),
     /** The vector set module is built in, so ACL rules can name its commands without {@code loadmodule}. */

@@ -39,6 +39,14 @@ public final class LocalHosts {
         return ipByHost.containsKey(host);
     }
 
+    /** Returns the IPv6 addresses that can be bound without the name of their interface. */
+    public List<String> routableIpv6() {
+        return ipByHost.values().stream()
+                .filter(ip -> ip.indexOf(':') >= 0 && !ip.startsWith("fe80:"))
+                .distinct()
+                .toList();
+    }
+
     /**
      * Returns the hosts whose listeners accept a connection to {@code host}, with the wildcards last. The list is empty
      * if the host is not one of these.
