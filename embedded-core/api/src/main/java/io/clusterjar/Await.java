@@ -131,24 +131,27 @@ public final class Await {
     }
 
     /**
-     * Waits until the deployment has converged. In a cluster, all running nodes agree on the owner of every slot and
-     * report {@code cluster_state:ok}, no running node is suspected, no slot is migrating, and every running replica of
-     * a running master has caught up. If the owner of a slot is down or paused, this waits for the failover.
+     * Waits until nothing is about to change, and the masters accept writes. That is the case when:
      *
-     * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
-     * running replica is in sync with a running master.
+     * <ul>
+     *   <li>The running servers agree on the masters, and suspect no running node. No failover or slot migration is in
+     *       progress. If a master is down or paused, this waits for its failover.
+     *   <li>The running servers that monitor each other can communicate: cluster nodes, a replica and its master, and a
+     *       sentinel and its nodes. Their link is neither cut nor slower than its timeout, and no ping has been
+     *       overdue for a third of that timeout.
+     *   <li>Every running replica of a running master has caught up.
+     *   <li>Every running master has the replicas that {@code min-replicas-to-write} requires, and their recent
+     *       acknowledgements. No disk error, script or {@code CLIENT PAUSE} blocks its writes. Memory is not checked.
+     * </ul>
      *
-     * <p>With {@code min-replicas-to-write}, this also waits until each master accepts writes, provided that its
-     * required replicas are in sync. After a black hole, their acknowledgements can arrive many seconds after their
-     * data. That part is skipped if the clock is frozen or slowed, except with {@link #fastForward()}. It is also
-     * skipped while a fault is active, other than a crash, a pause or one that affects only clients. Request faults
-     * can also affect sentinels, and network faults of clients a managed failover.
+     * <p>A fault may stay active if it prevents none of this, such as a small latency or a crashed replica. Otherwise,
+     * the wait times out and names the cause. To wait for the failover of a master that stays isolated, use
+     * {@code masterOf(key).isNot(master)}. A fault that depends on chance or on the traffic, such as packet loss,
+     * counts only once a ping is overdue. On real servers, bus pings, manual failovers, client pauses, scripts and disk
+     * errors are not checked.
      *
-     * <p>With Sentinel, every running replica must follow the current master. As in Redis, one that has missed a
-     * failover does so only after {@code failover-timeout}, by default three minutes. Use {@link #fastForward()}.
-     *
-     * <p>An isolated node is still running, so this can return before the other nodes detect a network fault. Use
-     * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
+     * <p>Use {@link #fastForward()} after a fault. TCP retransmits many seconds after a black hole has healed. As in
+     * Redis, a sentinel corrects a replica that has missed a failover only after {@code failover-timeout}.
      */
     public void converged() {
         waiter.converged();

@@ -34,13 +34,12 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
     }
 
     /**
-     * Verifies that the cluster has converged. All running nodes must agree on the slot owners, report
-     * {@code cluster_state:ok} and suspect no running node. No slot migration or failover may be pending, and all
-     * replicas must have caught up.
+     * Verifies that nothing is about to change, and that the masters accept writes, as defined by
+     * {@link io.clusterjar.Await#converged}.
      */
     public ClusterAssert hasConverged() {
         return verify(
-                nonNullActual().isConverged(), "all nodes to agree, and replicas to have caught up with their masters");
+                nonNullActual().isConverged(), "all nodes to agree, to reach each other, to be in sync and to accept writes");
     }
 
     /**

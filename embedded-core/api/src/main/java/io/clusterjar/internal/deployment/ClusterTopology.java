@@ -131,7 +131,7 @@ public final class ClusterTopology extends DeploymentTopology {
             }
         }
         if (reattached) {
-            deployment.await().fastForward().until("the replicas are in sync with their masters", this::converged);
+            deployment.await().fastForward().until("the replicas are in sync with their masters", this::isSettled);
             propagateTopology();
         }
     }

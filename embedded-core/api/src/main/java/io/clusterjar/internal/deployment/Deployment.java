@@ -423,7 +423,8 @@ public final class Deployment {
             @Override
             public boolean getAsBoolean() {
                 // A reused process can still miss the ACKs of a replica that the last test has paused.
-                return topology.isReady() && !(usesRedisServer() && AwaitedReplicas.exist(Deployment.this));
+                return topology.isReady()
+                        && !(usesRedisServer() && new Convergence(Deployment.this).awaitsAcknowledgements());
             }
         });
         if (launcher.data().onReady(launcher)) {

@@ -96,9 +96,14 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
     /** Returns true if all running servers agree on the masters and the replicas are in sync. */
     public abstract boolean isConsistent();
 
-    /** Returns true if the deployment is consistent, and its masters count their replicas as good again. */
+    /** Returns true if nothing is about to change, even if a master refuses writes for a lasting cause. */
+    public final boolean isSettled() {
+        return isConsistent() && new Convergence(deployment).findChange().isEmpty();
+    }
+
+    /** Returns true if nothing is about to change, and the masters accept writes. */
     public final boolean converged() {
-        return isConsistent() && !AwaitedReplicas.exist(deployment);
+        return isSettled() && new Convergence(deployment).findRefusal().isEmpty();
     }
 
     /** Returns true if a replica follows a former master, and only a sentinel's late correction will change that. */
@@ -106,9 +111,9 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
         return false;
     }
 
-    /** Makes a healed deployment converge quickly, and advances the clock for that. Returns false on timeout. */
+    /** Makes a healed deployment settle quickly, and advances the clock for that. Returns false on timeout. */
     public boolean tryConverge() {
-        return deployment.await().fastForward().tryUntil(this::converged);
+        return deployment.await().fastForward().tryUntil(this::isSettled);
     }
 
     /** Returns true if the whole configured topology is available to clients. */

@@ -171,7 +171,7 @@ public final class SentinelTopology extends DeploymentTopology {
         while (deployment
                 .await()
                 .fastForward()
-                .tryUntil(() -> converged() || nextToCorrect(corrected).isPresent())) {
+                .tryUntil(() -> isSettled() || nextToCorrect(corrected).isPresent())) {
             Optional<Server> next = deployment.query(() -> nextToCorrect(corrected));
             if (next.isEmpty()) {
                 return super.tryConverge();

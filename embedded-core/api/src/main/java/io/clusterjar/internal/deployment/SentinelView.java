@@ -1,11 +1,13 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import io.clusterjar.engine.sentinel.monitor.MonitoredInstance;
 import io.clusterjar.engine.sentinel.monitor.MonitoredMaster;
 import io.clusterjar.engine.sentinel.monitor.SentinelStateMachine;
 import io.clusterjar.internal.launch.ManagedNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -98,6 +100,28 @@ public final class SentinelView {
                         .anyMatch(master -> isDown(master, node)
                                 || master.replicas().stream().anyMatch(replica -> isDown(replica, node))),
                 false);
+    }
+
+    /** Returns this sentinel's pings of the running masters and replicas. */
+    List<Heartbeat> heartbeats() {
+        return query(
+                stateMachine -> {
+                    List<Heartbeat> found = new ArrayList<>();
+                    for (MonitoredMaster master : stateMachine.masters()) {
+                        addHeartbeat(stateMachine, master, found);
+                        master.replicas().forEach(replica -> addHeartbeat(stateMachine, replica, found));
+                    }
+                    return found;
+                },
+                List.of());
+    }
+
+    private void addHeartbeat(SentinelStateMachine stateMachine, MonitoredInstance instance, List<Heartbeat> found) {
+        Server node = nodeAt(instance.address());
+        if (node != null && node.isRunning()) {
+            found.add(new Heartbeat(
+                    server, node, StreamPlane.CLIENT, instance.downAfterMs(), stateMachine.silenceMs(instance)));
+        }
     }
 
     private boolean isDown(MonitoredInstance instance, Server node) {

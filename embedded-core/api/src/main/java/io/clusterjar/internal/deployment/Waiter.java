@@ -69,11 +69,13 @@ public final class Waiter {
     public void converged() {
         DeploymentTopology topology = deployment.topology();
         if (!tryUntil(topology::converged)) {
-            String cause = deployment.holds(topology::isConsistent)
-                    ? ": the replicas are in sync, but min-replicas-to-write needs their ACKs. After a black hole,"
-                            + " those wait for a retransmission, which fastForward() skips"
-                    : "";
-            throw new AwaitTimeoutException(timeoutMessage("for the deployment to converge" + cause));
+            String cause = deployment.query(() -> {
+                boolean slow = skipLimit.isZero()
+                        && !deployment.launcher().runtime().time().keepsUpWithWaits();
+                return new Convergence(deployment).explain()
+                        + (slow ? ". The clock is frozen or slowed, so wait with fastForward" : "");
+            });
+            throw new AwaitTimeoutException(timeoutMessage("for the deployment to converge: " + cause));
         }
     }
 

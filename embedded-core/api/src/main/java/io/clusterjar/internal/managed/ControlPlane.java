@@ -81,6 +81,11 @@ public final class ControlPlane implements DeploymentListener, Resettable {
         return failover != null;
     }
 
+    /** Returns true if a managed failover is in progress or due. */
+    public boolean isFailoverPending() {
+        return failover != null && failover.isPending();
+    }
+
     private void schedulePoll() {
         launcher.runtime()
                 .afterHeartbeat(

@@ -127,6 +127,11 @@ public final class ManagedFailover {
         }
     }
 
+    /** Returns true during a planned failover, and while the master fails its health check. */
+    boolean isPending() {
+        return planned != null || !health.passes(group.master());
+    }
+
     /** Returns the time until {@link #step} acts by itself, as specified by {@link Skippable#idleForMs}. */
     long idleForMs() {
         if (planned != null) {

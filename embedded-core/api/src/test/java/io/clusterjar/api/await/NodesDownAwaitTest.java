@@ -154,15 +154,14 @@ class NodesDownAwaitTest {
     }
 
     @Test
-    void shouldConvergeOnlyBeforeDetectionOrAfterHealingWhenAMasterIsIsolated() {
+    void shouldConvergeOnlyAfterHealingWhenAMasterIsIsolated() {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicaOf("k");
             cluster.network().isolate(master);
 
-            cluster.await().converged();
-            assertThat(replica.isMaster()).isFalse();
+            assertThat(cluster.isConverged()).isFalse();
 
             cluster.await().masterOf("k").isNot(master);
             assertThat(cluster.isConverged()).isFalse();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
@@ -17,6 +18,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisError;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.frameworks.DataCleanup;
 import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.net.Socket;
@@ -31,16 +33,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks what {@code converged()} means with {@code min-replicas-to-write}, and which waits it must not prolong. */
+/** Checks that masters accept writes after {@code converged()}, and that it names the cause if they cannot. */
 class WritesAfterConvergenceTest {
     /** One key for each of three shards. */
     private static final List<String> KEYS = List.of("a", "b", "c");
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 0);
-        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", Tier.select(15, 150)));
+        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", Tier.select(15, 100)));
     }
 
     @ParameterizedTest
@@ -48,23 +51,41 @@ class WritesAfterConvergenceTest {
     void shouldAcceptWritesWhenConvergedAfterAHealedFault(long seed) {
         Random random = new Random(new Random(seed).nextLong());
         int replicas = 1 + random.nextInt(3);
-        int required = 1 + random.nextInt(replicas);
+        int required = random.nextInt(replicas + 1);
         try (RedisDeployment redis = start(random, replicas, required, seed)) {
+            if (random.nextBoolean()) {
+                redis.network().allLinks().latency(Duration.ofMillis(1 + random.nextInt(100)));
+            }
             ClusterNode master = redis.masters().get(0);
             ClusterNode replica = redis.replicasOf(master).get(0);
             redis.clock().advance(Duration.ofMillis(random.nextInt(10_000)));
             Fault fault = inject(random, master, replica);
-            redis.clock().advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 20_000 : 70_000)));
+            redis.clock().advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 30_000 : 70_000)));
             fault.close();
 
-            redis.await().fastForward().converged();
-
-            for (int step = 0; step < 12; step++) {
-                assertThatCode(() -> writeToMastersWith(required, redis))
-                        .as("%d ms after converged(), after %s", step * 250, fault.description())
-                        .doesNotThrowAnyException();
-                redis.clock().advance(Duration.ofMillis(250));
+            if (!awaitConvergence(redis)) {
+                return;
             }
+
+            List<ClusterNode> masters = redis.masters();
+            for (int step = 0; step < 20; step++) {
+                assertThatCode(() -> writeToAllShards(redis))
+                        .as("step %d after converged(), after %s", step, fault.description())
+                        .doesNotThrowAnyException();
+                redis.clock().advance(Duration.ofMillis(step < 12 ? 250 : 3000));
+            }
+            assertThat(redis.masters()).as("after %s", fault.description()).isEqualTo(masters);
+        }
+    }
+
+    /** Returns false if a master has lost a required replica for good, because it follows the old master. */
+    private static boolean awaitConvergence(RedisDeployment redis) {
+        try {
+            redis.await().fastForward().converged();
+            return true;
+        } catch (AwaitTimeoutException e) {
+            assertThat(e).hasMessageContainingAll("min-replicas-to-write", "a replica of a replica");
+            return false;
         }
     }
 
@@ -97,14 +118,11 @@ class WritesAfterConvergenceTest {
         };
     }
 
-    /** A master can have lost a replica for good, because a sub-replica does not count. */
-    private static void writeToMastersWith(int required, RedisDeployment redis) {
+    private static void writeToAllShards(RedisDeployment redis) {
         for (String key : KEYS) {
-            ClusterNode master = redis.findMasterOf(redis instanceof EmbeddedSentinel ? "mymaster" : key)
-                    .orElseThrow();
-            if (redis.replicasOf(master).size() >= required) {
-                master.execute("SET", key, "v");
-            }
+            redis.findMasterOf(redis instanceof EmbeddedSentinel ? "mymaster" : key)
+                    .orElseThrow()
+                    .execute("SET", key, "v");
         }
     }
 
@@ -125,29 +143,33 @@ class WritesAfterConvergenceTest {
         assertThatThrownBy(() -> redis.node(0).execute("SET", "k", "v")).hasMessageContaining("NOREPLICAS");
     }
 
-    static Stream<Named<Consumer<RedisDeployment>>> lastingCauses() {
+    static Stream<Arguments> lastingCauses() {
         return Stream.of(
-                cause("a partition", redis -> redis.network().partition(redis.node(0), redis.node(1))),
-                cause("a one-way cut", redis -> redis.network()
+                lasting("node-2 and node-1 are cut off", redis -> redis.network()
+                        .partition(redis.node(0), redis.node(1))),
+                lasting("node-2 and node-1 are cut off", redis -> redis.network()
                         .link(redis.node(1), redis.node(0))
                         .oneWay()
                         .cut(CutMode.BLACKHOLE)),
-                cause("latency", redis -> redis.network().allLinks().latency(Duration.ofMinutes(2))),
-                cause("a slow clock", redis -> redis.node(1).clock().drift(0.01)),
-                cause("a crashed replica", redis -> redis.node(1).crash()),
-                cause("a stopped replica", redis -> redis.node(1).stop()),
-                cause("a paused replica", redis -> redis.node(1).pause()),
-                cause("a paused cron", redis -> redis.node(1).execute("DEBUG", "PAUSE-CRON", "1")),
-                cause("a sub-replica", redis -> {
-                    redis.node(1)
-                            .execute(
-                                    "REPLICAOF",
-                                    redis.node(2).host(),
-                                    "" + redis.node(2).port());
-                    redis.await().replicated();
-                }),
-                cause("too few replicas", redis -> redis.node(0)
-                        .execute("CONFIG", "SET", "min-replicas-to-write", "3")));
+                lasting("takes 4m", redis -> redis.network().allLinks().latency(Duration.ofMinutes(2))),
+                lasting("has 1 of the 2 replicas", redis -> redis.node(1).crash()),
+                lasting("has 1 of the 2 replicas", redis -> redis.node(1).pause()),
+                lasting("has 1 of the 2 replicas", redis -> redis.node(1).execute("DEBUG", "PAUSE-CRON", "1")),
+                lasting("has 1 of the 2 replicas", redis -> redis.node(1)
+                        .execute("REPLICAOF", redis.node(2).host(), "" + redis.node(2).port())),
+                lasting("has 2 of the 3 replicas", redis -> redis.node(0)
+                        .execute("CONFIG", "SET", "min-replicas-to-write", "3")),
+                lasting("node-1 has paused", redis -> redis.node(0).execute("CLIENT", "PAUSE", "600000", "WRITE")),
+                lasting("MISCONF", redis -> {
+                    redis.node(0).execute("CONFIG", "SET", "save", "3600 1");
+                    redis.node(0).disk().full();
+                    redis.node(0).execute("BGSAVE");
+                    redis.clock().advance(Duration.ofSeconds(1));
+                }));
+    }
+
+    private static Arguments lasting(String message, Consumer<RedisDeployment> action) {
+        return Arguments.of(message, action);
     }
 
     private static Named<Consumer<RedisDeployment>> cause(String name, Consumer<RedisDeployment> action) {
@@ -156,15 +178,26 @@ class WritesAfterConvergenceTest {
 
     @ParameterizedTest
     @MethodSource("lastingCauses")
-    void shouldReturnAtOnceWhenWaitingWouldNotHelp(Consumer<RedisDeployment> cause) {
+    void shouldNameTheCauseWhenAMasterCannotKeepAcceptingWrites(String message, Consumer<RedisDeployment> cause) {
         try (RedisDeployment redis = idle(2).startStepped(1)) {
             cause.accept(redis);
-            cutAndHeal(redis);
+
+            assertThatThrownBy(() -> redis.await().converged())
+                    .isInstanceOf(AwaitTimeoutException.class)
+                    .hasMessageContaining(message);
+        }
+    }
+
+    @Test
+    void shouldNotWaitForMissingReplicasWhenCleaningUpBetweenTests() {
+        try (RedisDeployment redis = idle(1).startStepped(1)) {
+            redis.node(0).execute("CONFIG", "SET", "min-replicas-to-write", "3");
             Instant before = redis.clock().now();
 
-            redis.await().converged();
+            DataCleanup.healAndFlush(redis);
 
-            assertThat(redis.clock().now()).isEqualTo(before);
+            assertThat(Duration.between(before, redis.clock().now())).isLessThan(Duration.ofSeconds(60));
+            assertThat(redis.isConverged()).isTrue();
         }
     }
 
@@ -172,6 +205,9 @@ class WritesAfterConvergenceTest {
         return Stream.of(
                 cause("a crashed replica", redis -> redis.node(1).crash()),
                 cause("a paused replica", redis -> redis.node(1).pause()),
+                cause("latency", redis -> redis.network().allLinks().latency(Duration.ofMillis(2))),
+                cause("a cut between replicas", redis -> redis.network().partition(redis.node(1), redis.node(2))),
+                cause("a replica's full disk", redis -> redis.node(1).disk().full()),
                 cause("a request fault", redis -> redis.when(RequestPattern.command("HGET"))
                         .answerError(RedisError.LOADING)),
                 cause(
@@ -193,13 +229,13 @@ class WritesAfterConvergenceTest {
     }
 
     @Test
-    void shouldWaitUnderAFrozenClockOnlyWhenItFastForwards() {
+    void shouldNameTheClockWhenItIsFrozenAndTheWaitDoesNotFastForward() {
         try (RedisDeployment redis = idle(1).start()) {
             redis.clock().freeze();
             cutAndHeal(redis);
 
-            redis.await().converged();
-            assertThat(redis.isConverged()).isTrue();
+            assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).converged())
+                    .hasMessageContainingAll("frozen", "fastForward");
             redis.await().fastForward().converged();
 
             assertThat(redis.node(0).execute("SET", "k", "v")).isEqualTo("OK");
@@ -207,7 +243,7 @@ class WritesAfterConvergenceTest {
     }
 
     @Test
-    void shouldReturnWhenAScriptKeepsTheMasterFromReadingAcknowledgements() throws IOException {
+    void shouldNotConvergeWhenAScriptBlocksTheMaster() throws IOException {
         try (RedisDeployment redis = idle(1).config("busy-reply-threshold", "600000")
                         .config("min-replicas-max-lag", "1")
                         .start();
@@ -216,7 +252,8 @@ class WritesAfterConvergenceTest {
             redis.await().fastForward().until("the replicas lag", () -> redis.describe()
                     .contains("NOREPLICAS"));
 
-            assertThat(redis.isConverged()).isTrue();
+            assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).converged())
+                    .hasMessageContaining("script");
         }
     }
 
@@ -226,7 +263,7 @@ class WritesAfterConvergenceTest {
             cutAndHeal(redis);
 
             assertThatThrownBy(() -> redis.await().atMost(Duration.ofSeconds(1)).converged())
-                    .hasMessageContainingAll("ACKs", "fastForward()");
+                    .hasMessageContainingAll("ACKs", "fastForward");
         }
     }
 

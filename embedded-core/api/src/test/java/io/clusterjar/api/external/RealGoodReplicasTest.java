@@ -1,6 +1,7 @@
 package io.clusterjar.api.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
@@ -9,6 +10,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.testing.RealServer;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,13 +108,12 @@ class RealGoodReplicasTest {
     }
 
     @Test
-    void shouldReturnWhenProcessesHaveTooFewReplicas() {
+    void shouldNameTheCauseWhenProcessesHaveTooFewReplicas() {
         try (EmbeddedRedis redis = startProcesses()) {
             redis.node(0).execute("CONFIG", "SET", "min-replicas-to-write", "2");
 
-            redis.await().converged();
-
-            assertThat(redis.describe()).contains("required 2");
+            assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(200)).converged())
+                    .hasMessageContainingAll("has 1 of the 2 replicas", "required 2");
         }
     }
 }

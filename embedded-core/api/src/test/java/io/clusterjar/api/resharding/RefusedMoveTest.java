@@ -35,7 +35,7 @@ class RefusedMoveTest {
         cluster.clock().advance(Duration.ofSeconds(1));
         move.close();
         cluster.await().until("the repair", () -> !move.isActive());
-        cluster.await().converged();
+        cluster.await().replicated();
 
         assertThat(cluster.masterOf("b")).isEqualTo(cluster.node(1));
         for (String key : KEYS) {

@@ -237,6 +237,17 @@ public final class NodeInspector {
         return cluster == null ? 0 : cluster.state().bumpedEpoch();
     }
 
+    /** Returns the time that counts towards the node timeout of the peer with that ID, or 0 if it is unknown. */
+    public long silenceMsOf(String id) {
+        KnownNode peer = cluster == null ? null : cluster.state().lookup(id);
+        return peer == null ? 0 : peer.silenceMs(env.steadyClock().nowMs());
+    }
+
+    /** Returns true during a {@code CLUSTER FAILOVER} of this node or of its replica. */
+    public boolean isInManualFailover() {
+        return cluster != null && cluster.stateMachine().manualFailover().isActive();
+    }
+
     /** Keeps the elections of one test from delaying those of the next. Requires a converged cluster. */
     public void forgetElections() {
         if (cluster != null) {

@@ -100,6 +100,16 @@ public final class NodeView {
         return engine.execution().isSuspended() || engine.execution().isCronPaused();
     }
 
+    /** Returns true while writes wait, as after {@code CLIENT PAUSE}. */
+    public boolean hasPausedWrites() {
+        return engine.execution().pauses().isActive();
+    }
+
+    /** Returns true while writes are rejected with {@code MISCONF}. */
+    public boolean hasDiskError() {
+        return parts.aof.failure() != null || parts.saving.rejectsWrites();
+    }
+
     public NodeVitals vitals() {
         return NodeVitals.of(parts);
     }

@@ -6,9 +6,19 @@ package io.clusterjar.runtime.virtualnet;
  * @param bytes the packet including its header; must not be modified
  */
 public record BusMessage(byte[] bytes) {
+    static final int PING = 0;
+    static final int PONG = 1;
+
     private static final int LENGTH_OFFSET = 4;
     private static final int TYPE_OFFSET = 12;
     private static final int MINIMUM_BYTES = 16;
+
+    /** Returns a packet that has nothing but a type below 128. */
+    static BusMessage headerOf(int type) {
+        byte[] header = new byte[MINIMUM_BYTES];
+        header[TYPE_OFFSET + 1] = (byte) type;
+        return new BusMessage(header);
+    }
 
     /** Returns the type from the header, or -1 if the packet is too short. */
     public int type() {

@@ -46,6 +46,24 @@ public final class LinkConditions {
         return cut(nowNs) != null && cutEndsNs(nowNs) == LinkRule.NEVER;
     }
 
+    /** Returns the sum of {@link LinkRule#stallNs}, or {@link LinkRule#NEVER} if a filter stops the bus heartbeats. */
+    public long stallNs() {
+        long sumNs = 0;
+        for (LinkRule rule : rules) {
+            sumNs += Math.min(rule.stallNs(), LinkRule.NEVER - sumNs);
+        }
+        return stops(BusMessage.PING) && stops(BusMessage.PONG) ? LinkRule.NEVER : sumNs;
+    }
+
+    private boolean stops(int busType) {
+        for (MessageFilter filter : filters) {
+            if (filter.stops(BusMessage.headerOf(busType))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the time at which the current cut may expire, or {@link LinkRule#NEVER}. */
     long cutEndsNs(long nowNs) {
         long endNs = nowNs;

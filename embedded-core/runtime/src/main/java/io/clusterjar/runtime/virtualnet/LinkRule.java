@@ -32,6 +32,14 @@ public interface LinkRule {
     }
 
     /**
+     * Returns the longest time for which this rule is certain to hold up data, or {@link #NEVER} for a lasting cut.
+     * Delays that depend on chance or on the traffic do not count.
+     */
+    default long stallNs() {
+        return 0;
+    }
+
+    /**
      * Returns the rule for one connection on this link: this rule, unless it keeps state for each connection.
      *
      * @param connection identifies the connection; the same object for both directions

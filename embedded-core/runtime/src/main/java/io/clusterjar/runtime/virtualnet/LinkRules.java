@@ -4,6 +4,7 @@ import io.clusterjar.engine.port.net.LinkCut;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.TimeLimits;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in link rules. */
@@ -30,9 +31,9 @@ public final class LinkRules {
         long fixedNs = TimeLimits.check("latency", latency).toNanos();
         long jitterNs = TimeLimits.check("jitter", jitter).toNanos();
         if (jitterNs == 0) {
-            return new Steady((lengthBytes, now) -> fixedNs, SETTLING_HOPS * fixedNs);
+            return new Steady(new Latency(fixedNs, () -> 0), SETTLING_HOPS * fixedNs);
         }
-        return (link, random, nowNs) -> (lengthBytes, now) -> fixedNs + (long) (random.nextDouble() * jitterNs);
+        return (link, random, nowNs) -> new Latency(fixedNs, () -> (long) (random.nextDouble() * jitterNs));
     }
 
     /**
@@ -91,6 +92,18 @@ public final class LinkRules {
         public LinkCut cut(long nowNs) {
             return mode;
         }
+
+        @Override
+        public long stallNs() {
+            return NEVER;
+        }
+    }
+
+    private record Latency(long stallNs, LongSupplier jitterNs) implements LinkRule {
+        @Override
+        public long delayNs(int lengthBytes, long nowNs) {
+            return stallNs + jitterNs.getAsLong();
+        }
     }
 
     private static final class Bandwidth implements LinkRule {
@@ -122,6 +135,11 @@ public final class LinkRules {
         @Override
         public long cutEndsNs(long nowNs) {
             return upNs == 0 ? NEVER : nowNs - phaseNs(nowNs) + upNs + downNs;
+        }
+
+        @Override
+        public long stallNs() {
+            return upNs == 0 ? NEVER : downNs;
         }
 
         private long phaseNs(long nowNs) {

@@ -81,6 +81,11 @@ public final class MessageFilter extends RegisteredFault {
         }
     }
 
+    /** Returns true if this filter would hold or drop the packet. */
+    boolean stops(BusMessage message) {
+        return action != Action.DUPLICATE && predicate.test(message);
+    }
+
     boolean holdsPackets() {
         return action == Action.HOLD;
     }

@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.run;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.Handles;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.RedisAddresses;
@@ -17,6 +18,7 @@ import io.clusterjar.agent.internal.process.Scheduler;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -204,7 +206,8 @@ final class ApplicationRun implements Instances {
                 return node + " is not running";
             }
         }
-        if (!deployment.isConverged()) {
+        Deployment internal = Handles.deployment(deployment);
+        if (!internal.query(internal.topology()::isSettled)) { // as in Redis, a master can lose a replica for good
             return "the deployment has not converged";
         }
         return instances.stream()

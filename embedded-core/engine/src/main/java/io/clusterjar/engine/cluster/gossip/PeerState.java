@@ -116,6 +116,11 @@ abstract sealed class PeerState extends GossipFields permits KnownNode {
         pingSentMs = atMs;
     }
 
+    /** Returns the time that counts towards the node timeout: since the pending ping, or since any later packet. */
+    public final long silenceMs(long nowMs) {
+        return pingSentMs == 0 ? 0 : nowMs - Math.max(pingSentMs, dataReceivedMs);
+    }
+
     public final long pongReceivedMs() {
         return pongReceivedMs;
     }

@@ -17,10 +17,7 @@ final class DownDetector {
     /** Updates the SDOWN flag and closes unresponsive links. */
     void checkSubjectivelyDown(MonitoredInstance instance) {
         long nowMs = state.nowMs();
-        InstanceLink link = instance.link;
-        long elapsedMs = link.pingPendingSinceMs != 0
-                ? nowMs - link.pingPendingSinceMs
-                : link.disconnected ? nowMs - link.lastValidReplyMs : 0;
+        long elapsedMs = instance.link.silenceMs(nowMs);
         closeIdleLinks(instance, nowMs);
         if (elapsedMs > instance.downAfterMs
                 || instance instanceof MonitoredMaster master && isUnusableMaster(master, nowMs)) {

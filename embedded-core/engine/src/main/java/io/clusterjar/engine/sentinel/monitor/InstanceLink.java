@@ -75,6 +75,14 @@ final class InstanceLink {
         disconnected = true;
     }
 
+    /** Returns the time for which the server has owed a valid reply. */
+    long silenceMs(long nowMs) {
+        if (pingPendingSinceMs != 0) {
+            return nowMs - pingPendingSinceMs;
+        }
+        return disconnected ? nowMs - lastValidReplyMs : 0;
+    }
+
     int pending() {
         return pendingCommands + pendingHandshakes;
     }

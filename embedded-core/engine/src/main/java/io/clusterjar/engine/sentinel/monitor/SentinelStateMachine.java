@@ -259,6 +259,11 @@ public final class SentinelStateMachine {
         return state.switchMasterMessage(master, previous, master.address());
     }
 
+    /** Returns the time that counts towards the instance's {@code down-after-milliseconds}. */
+    public long silenceMs(MonitoredInstance instance) {
+        return instance.link.silenceMs(state.nowMs());
+    }
+
     public boolean isTilted() {
         return state.tilt;
     }
