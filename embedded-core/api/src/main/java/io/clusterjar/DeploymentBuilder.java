@@ -172,7 +172,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Applies a {@code redis.conf} or {@code valkey.conf} to every node, or a {@code sentinel.conf} to every sentinel.
      * Each call adds a file. Other builder options take precedence in any order. Addresses, paths and scripts are
      * {@linkplain RedisDeployment#overriddenDirectives overridden}. {@link #spec()} and the start read the file, and
-     * throw {@link IllegalArgumentException} with file, line and cause if it is missing or invalid.
+     * throw {@link IllegalArgumentException} with file, line and cause if it is missing or invalid. Overridden lines
+     * must be valid too. Without a {@code save} line, the nodes have Redis' default save points.
      *
      * <p>A file with {@code replicaof} applies only to a replica, and the first file without it then only to the
      * masters. Logins, permissions, command names and TLS between servers are used as written. The start fails, and
@@ -333,7 +334,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      *
      * <p>In a directory, nodes write RDB snapshots at Redis' default save points and on a clean shutdown, which
      * includes closing the deployment. {@code config("save", "60 1")} changes the save points and
-     * {@code config("save", "")} removes them. In memory there are none by default. With
+     * {@code config("save", "")} removes them. In memory there are none, unless you load a {@code redis.conf}. With
      * {@code config("appendonly", "yes")}, nodes use an AOF instead and also recover their data after a crash.
      *
      * <p>A deployment that reopens a directory resumes from the stored state, on the ports of the new start.

@@ -170,8 +170,8 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * Restarts the node on the same ports from the files on its disk. A running node is first shut down cleanly.
      *
      * <p>The node keeps its {@code nodes.conf}. It keeps its data only if that was persisted, for example with AOF,
-     * {@code config("save", "3600 1")} or a directory. Unlike Redis, a replica does not keep the snapshot of a full
-     * synchronisation as {@code dump.rdb}, so it is empty if it crashes and restarts without its master. As in Redis, a
+     * {@code config("save", "3600 1")} or a directory. Unlike Redis, a replica without save points does not keep the
+     * snapshot of a full synchronisation, so it is empty if it crashes and restarts without its master. As in Redis, a
      * restarted master reports {@code cluster_state:fail} for a few seconds: use {@code await().clusterOk()}.
      *
      * <p>With {@code key-load-delay} the node replies {@code LOADING} for that many microseconds of cluster time per
