@@ -296,6 +296,11 @@ class SimulatedApplicationTest {
     }
 
     @Import(Idle.class)
+    static class SpringAnnotation {
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, seeds = "1")
+        void test() {}
+    }
+
     static class Misleading {
         @SimulatedApplication(
                 value = Idle.class,
@@ -325,10 +330,7 @@ class SimulatedApplicationTest {
             logger.setFilter(null);
         }
 
-        assertThat(warnings)
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("@Import on", "Set imports on @SimulatedApplication"),
-                        second -> assertThat(second).contains("Misleading.early() returned before the first fault"));
+        assertThat(warnings).singleElement().asString().contains("Misleading.early() returned before the first fault");
     }
 
     @Test
@@ -337,6 +339,10 @@ class SimulatedApplicationTest {
                 .singleElement()
                 .asString()
                 .contains("@BeforeAll method setUp() would have no effect");
+        assertThat(failures(SpringAnnotation.class))
+                .singleElement()
+                .asString()
+                .contains("@Import on SpringAnnotation would have no effect", "Set imports on @SimulatedApplication");
         assertThat(failures(ConstructorParameter.class))
                 .singleElement()
                 .asString()

@@ -112,7 +112,6 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
             try {
                 String type = objects.get(objects.size() - 1).getClass().getName();
                 SqlWarnings.of(instances.run()).onTestStart(type + "." + method.getName() + "()");
-                TestWarnings.checkAnnotations(loader, objects);
                 new ReloadedTest(loader, instances, objects).run(beforeAndTest, after);
                 if (isOriginal && checksAlone) {
                     TestWarnings.checkFaults(loader, method, instances.run());

@@ -1,10 +1,12 @@
 package io.clusterjar.agent.internal.junit;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +20,15 @@ final class TestClasses {
     static final String REASON =
             "each run creates its own test object, with its own static fields, in another class" + " loader";
 
+    /** Spring's test annotations, and the attribute that has their effect. */
+    private static final Map<String, String> ATTRIBUTES = Map.of(
+            "org.springframework.test.context.ActiveProfiles", "profiles",
+            "org.springframework.test.context.TestPropertySource", "properties",
+            "org.springframework.test.context.TestPropertySources", "properties",
+            "org.springframework.test.context.ContextConfiguration", "imports",
+            "org.springframework.context.annotation.Import", "imports",
+            "org.springframework.boot.test.context.SpringBootTest", "value, properties and imports");
+
     private TestClasses() {}
 
     /** Checks a test method, its class and, for a nested test, the enclosing ones. */
@@ -30,6 +41,7 @@ final class TestClasses {
                         + "() would have no effect on the test, because " + REASON
                         + ". Use @BeforeEach, or move the simulated tests to a class of their own");
             }
+            checkAnnotations(type);
             checkConstructors(type);
             AnnotationSupport.findAnnotatedMethods(type, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN)
                     .forEach(TestClasses::checkNotSuspending);
@@ -43,6 +55,19 @@ final class TestClasses {
         context.getParent().ifPresent(parent -> classes.addAll(classes(parent)));
         context.getTestClass().filter(type -> !classes.contains(type)).ifPresent(classes::add);
         return classes;
+    }
+
+    /** Refuses the annotations that configure Spring's test context, which instances do not use. */
+    private static void checkAnnotations(Class<?> type) {
+        for (Annotation annotation : type.getAnnotations()) {
+            String attribute = ATTRIBUTES.get(annotation.annotationType().getName());
+            if (attribute != null) {
+                throw new IllegalArgumentException("@"
+                        + annotation.annotationType().getSimpleName() + " on "
+                        + type.getSimpleName() + " would have no effect on simulated applications. Set " + attribute
+                        + " on @SimulatedApplication instead, or move the simulated tests to a class of their own");
+            }
+        }
     }
 
     private static void checkConstructors(Class<?> type) {
