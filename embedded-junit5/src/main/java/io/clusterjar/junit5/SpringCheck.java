@@ -6,10 +6,10 @@ import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.Loggers;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -76,11 +76,13 @@ final class SpringCheck {
 
     /** Includes the deployments of the enclosing classes and of registered extensions. */
     private static List<RedisDeployment> deployments(ExtensionContext test) {
-        return Stream.iterate(test, Objects::nonNull, it -> it.getParent().orElse(null))
-                .filter(context -> context.getTestClass().isPresent())
-                .flatMap(context -> DeploymentStore.running(context).stream())
-                .map(DeploymentHolder::deployment)
-                .toList();
+        List<RedisDeployment> found = new ArrayList<>();
+        for (ExtensionContext context = test;
+                context != null && context.getTestClass().isPresent();
+                context = context.getParent().orElse(null)) {
+            DeploymentStore.running(context).forEach(holder -> found.add(holder.deployment()));
+        }
+        return found;
     }
 
     private static List<String> describe(

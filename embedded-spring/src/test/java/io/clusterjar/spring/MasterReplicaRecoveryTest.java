@@ -83,8 +83,8 @@ class MasterReplicaRecoveryTest {
     void close() {
         try (redis) {
             clients.forEach(it -> it.close().run());
-            resources.shutdown(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
-            executors.shutdownGracefully(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
+            resources.shutdown(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+            executors.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
         }
     }
 
