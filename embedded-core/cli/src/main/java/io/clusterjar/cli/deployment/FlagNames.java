@@ -26,9 +26,9 @@ public final class FlagNames {
             Map.entry("tls", "--tls"),
             Map.entry("version", "--server-version"));
 
-    /** A call such as {@code tls()}, {@code port(..)}, {@code config("name", ..)} or {@code config("name", "value")}. */
-    private static final Pattern CALL =
-            Pattern.compile("(?:Embedded\\w+\\.builder\\(\\)\\.)?\\b(\\w+)\\((?:\\.\\.|\"([^\"]*)\", (?:\\.\\.|\"([^\"]*)\"))?\\)");
+    /** A call such as {@code tls()}, {@code port(..)}, {@code config("name", ..)} or {@code config("name", "1")}. */
+    private static final Pattern CALL = Pattern.compile("(?:Embedded\\w+\\.builder\\(\\)\\.)?"
+            + "\\b(\\w+)\\((?:\\.\\.|\"([^\"]*)\", (?:\\.\\.|\"([^\"]*)\"))?\\)");
 
     /** A flag that now occurs twice, because the message named both the method and the flag. */
     private static final Pattern REPEATED = Pattern.compile("(--[a-z-]+)(?:,| or) \\1(?![\\w-])");
