@@ -263,9 +263,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         for (String name : names) {
             int effectiveQuorum = quorum == 0 ? file.quorum(name, sentinels / 2 + 1) : quorum;
             if (effectiveQuorum > sentinels) {
-                throw new IllegalArgumentException(
-                        "quorum=" + effectiveQuorum + (quorum == 0 ? " of the configFile" : "")
-                                + " is more than sentinels=" + sentinels + ": the quorum could never be reached");
+                throw new IllegalArgumentException("quorum=" + effectiveQuorum
+                        + (quorum == 0 ? " of the configFile" : "") + " is more than sentinels=" + sentinels
+                        + ": the quorum could never be reached"
+                        + (quorum == 0 ? ". Add sentinels, or change " + file.monitorLine(name) : ""));
             }
             quorums.add(effectiveQuorum);
         }

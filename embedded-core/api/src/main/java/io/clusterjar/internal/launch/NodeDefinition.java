@@ -81,10 +81,6 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
         return new NodeDefinition(Kind.PROXY, name, new ServerConfig(), address, factory);
     }
 
-    NodeDefinition onFreePort() {
-        return new NodeDefinition(kind, name, config, address.withPort(0), factory);
-    }
-
     /** Returns a copy with a different kind and factory. */
     public NodeDefinition withKind(Kind other, InstanceFactory newFactory) {
         return withKind(other, address, newFactory);

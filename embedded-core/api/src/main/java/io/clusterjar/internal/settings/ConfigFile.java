@@ -67,6 +67,11 @@ final class ConfigFile {
         new RedisConfParser(new ServerConfig(), new Collector(), true).read(open(root));
     }
 
+    /** Returns the location of the top-level file. */
+    String name() {
+        return root.toString();
+    }
+
     List<Directive> directives() {
         return List.copyOf(directives);
     }

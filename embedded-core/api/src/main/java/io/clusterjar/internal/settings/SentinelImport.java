@@ -25,11 +25,12 @@ public final class SentinelImport {
     /**
      * A monitored master.
      *
+     * @param line the location and text of its {@code monitor} line, or empty
      * @param renames the {@code rename-command} lines, by command in upper case
      */
-    private record Master(int quorum, Map<String, String> options, Map<String, Directive> renames) {
-        Master(int quorum) {
-            this(quorum, new LinkedHashMap<>(), new LinkedHashMap<>());
+    private record Master(int quorum, String line, Map<String, String> options, Map<String, Directive> renames) {
+        Master(int quorum, String line) {
+            this(quorum, line, new LinkedHashMap<>(), new LinkedHashMap<>());
         }
     }
 
@@ -89,7 +90,7 @@ public final class SentinelImport {
         if (!quorum.matches("0*[1-9][0-9]*") || quorum.length() > MAX_QUORUM_DIGITS) {
             throw new IllegalArgumentException("quorum=" + quorum + " must be 1 or more");
         }
-        masters.put(name, new Master(Integer.parseInt(quorum)));
+        masters.put(name, new Master(Integer.parseInt(quorum), directive.masked()));
         overridden.add(directive.overridden("the address is that of the deployment's master"));
     }
 
@@ -159,6 +160,11 @@ public final class SentinelImport {
         return master(name, defaultValue).quorum();
     }
 
+    /** Returns the location and text of the line that sets a master's quorum, or an empty string. */
+    public String monitorLine(String name) {
+        return master(name, 0).line();
+    }
+
     /** Returns a mutable copy of a master's options. */
     public Map<String, String> options(String name) {
         return new LinkedHashMap<>(master(name, 0).options());
@@ -190,7 +196,7 @@ public final class SentinelImport {
     private Master master(String name, int defaultQuorum) {
         return masters.size() == 1
                 ? masters.values().iterator().next()
-                : masters.getOrDefault(name, new Master(defaultQuorum));
+                : masters.getOrDefault(name, new Master(defaultQuorum, ""));
     }
 
     /** Returns a mutable copy of the options that do not belong to a master. */

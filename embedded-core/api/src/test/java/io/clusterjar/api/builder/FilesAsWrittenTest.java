@@ -80,6 +80,7 @@ class FilesAsWrittenTest {
                 OPEN + " -replconf | | redis.conf:1: user default | REPLCONF",
                 "replica-priority 0 | | redis.conf:1: replica-priority 0 | no replica is ever promoted",
                 "rename-command SUBSCRIBE s | sentinel rename-command shop SUBSCRIBE s | redis.conf:1: | SUBSCRIBE",
+                "hz 10 | sentinel monitor stock 127.0.0.1 6380 4 | sentinel.conf:3: | quorum=4",
                 OPEN + " -publish | | redis.conf:1: user default | PUBLISH __sentinel__:hello",
                 OPEN + " -slaveof | | redis.conf:1: user default | SLAVEOF",
                 OPEN + " -client | | redis.conf:1: user default | CLIENT KILL",
