@@ -119,8 +119,11 @@ public final class LinkVerifier {
             error = link.rejection(command, "listening-port", "0");
         }
         if (error != null) {
-            throw new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError)
-                    .exception(error, command);
+            RejectedLink rejected =
+                    new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError);
+            throw command.equals("PSYNC") && link.rejection("SYNC") == null
+                    ? rejected.exceptionDespiteSync(error)
+                    : rejected.exception(error, command);
         }
     }
 

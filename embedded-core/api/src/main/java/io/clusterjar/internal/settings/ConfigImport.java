@@ -211,7 +211,7 @@ final class ConfigImport implements RedisConfParser.Host {
 
     /** Returns the files without the builder's parameters. */
     ServerFiles files() {
-        return new ServerFiles(fileNames, order, config);
+        return new ServerFiles(fileNames, order, config, directives);
     }
 
     /** Returns the enabled users who need no password. Call after {@link #mergeForProduction}. */

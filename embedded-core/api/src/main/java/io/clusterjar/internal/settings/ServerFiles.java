@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the locations of the top-level files, or empty if there are none
  * @param parameters resolves the names and aliases of parameters
+ * @param roots the top-level file of each directive
  */
-record ServerFiles(String name, List<Directive> directives, ServerConfig parameters) {
+record ServerFiles(String name, List<Directive> directives, ServerConfig parameters, Map<Directive, ConfigFile> roots) {
     boolean isLoaded() {
         return !name.isEmpty();
     }
@@ -36,6 +38,12 @@ record ServerFiles(String name, List<Directive> directives, ServerConfig paramet
     Directive withValue(ConfigKey key, String value) {
         Directive line = last(key);
         return line != null && line.argument(0).equalsIgnoreCase(value) ? line : null;
+    }
+
+    /** Returns the file that a line names, or null if it is missing. */
+    @Nullable
+    UserFile find(Directive line) {
+        return Objects.requireNonNull(roots.get(line)).find(line);
     }
 
     boolean hasTlsPort() {

@@ -3,12 +3,13 @@ package io.clusterjar.internal.settings;
 import static io.clusterjar.engine.config.ConfigKey.TLS_REPLICATION;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.List;
 
 /**
- * Rejects files with which one real server would connect to a port of another with the wrong protocol. Embedded servers
- * have one client port each, and would not notice.
+ * Rejects files with which one real server would connect to a port of another with the wrong protocol or certificate.
+ * Embedded servers have one client port each and do not encrypt their links, so they would not notice.
  *
  * @param nodes the files of the masters, followed by those of the replicas if they have their own
  * @param options the builder's parameters of the nodes, which count like a server's command line
@@ -16,7 +17,7 @@ import java.util.List;
  */
 record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequested) {
     /**
-     * Checks the replication links. The cluster bus has its own port, and works with either protocol.
+     * Checks the links between the nodes. The cluster bus has its own port, and works with either protocol.
      *
      * @param failsOver false if only the replicas connect, and only to the master
      */
@@ -25,6 +26,7 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
             for (int to = 0; to < nodes.size(); to++) {
                 if (nodes.size() == 1 || (failsOver ? from != to : to == 0 && from != 0)) {
                     check(nodes.get(from), nodes.get(to), "config");
+                    checkCertificates(nodes.get(from), nodes.get(to), options);
                 }
             }
         }
@@ -38,6 +40,7 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
         Directive usesTls = sentinels.withValue(TLS_REPLICATION, "yes");
         for (ServerFiles node : nodes) {
             check(sentinels, node, "sentinelConfig");
+            checkCertificates(sentinels, node, own);
             // A replica announces the port whose protocol it uses itself.
             Directive announcesTls = node.withValue(TLS_REPLICATION, "yes");
             if (hasReplicas && node.hasTlsPort() && !options.sets(TLS_REPLICATION)) {
@@ -54,6 +57,7 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
                     + sentinels.name());
         } else if (hasPeers) {
             check(sentinels, sentinels, "sentinelConfig");
+            checkCertificates(sentinels, sentinels, own);
         }
         if (usesTls != null && sentinels.last(ConfigKey.TLS_CERT_FILE) == null && !own.sets(ConfigKey.TLS_CERT_FILE)) {
             throw new IllegalArgumentException(usesTls.masked() + ": a sentinel does not start without a certificate."
@@ -70,6 +74,22 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
             throw new IllegalArgumentException(usesTls.masked() + ": the link uses TLS, but " + to.name()
                     + " has no tls-port, so Redis cannot connect. Add it" + elsewhere("tls()"));
         }
+    }
+
+    /** @param own the builder's parameters of {@code from} */
+    private void checkCertificates(ServerFiles from, ServerFiles to, ConfigDraft own) {
+        boolean isBus = from.parameters().flag(ConfigKey.CLUSTER_ENABLED)
+                && from.withValue(ConfigKey.TLS_CLUSTER, "yes") != null;
+        if ((isBus || from.withValue(TLS_REPLICATION, "yes") != null)
+                && !setsCertificates(options)
+                && !setsCertificates(own)) {
+            TlsHandshake.check(from, to, isBus);
+        }
+    }
+
+    private static boolean setsCertificates(ConfigDraft draft) {
+        return draft.sets(ConfigKey.TLS_AUTH_CLIENTS)
+                || TlsConfigurer.CERTIFICATE_KEYS.stream().anyMatch(draft::sets);
     }
 
     private static IllegalArgumentException lacks(

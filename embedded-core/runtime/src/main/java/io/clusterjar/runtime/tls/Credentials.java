@@ -59,6 +59,10 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns true if a certificate of the chain is one of {@code trusted}, or was issued by one. */
     boolean isTrustedBy(Collection<X509Certificate> trusted) {
+        return isTrusted(chain, trusted);
+    }
+
+    static boolean isTrusted(List<X509Certificate> chain, Collection<X509Certificate> trusted) {
         return chain.stream().anyMatch(each -> trusted.contains(each) || issuer(each, trusted) != null);
     }
 

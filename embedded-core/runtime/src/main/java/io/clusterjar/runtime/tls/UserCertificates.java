@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, String caDirectory) {
     static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 
     /**
      * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, if
@@ -37,7 +38,7 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
             }
             KeyFiles files = outgoing();
             Credentials presented = Credentials.read(files).withIssuers(authorities);
-            boolean isAccepted = presented.isTrustedBy(authorities) && allowsClientAuth(presented);
+            boolean isAccepted = presented.isTrustedBy(authorities) && allows(presented.chain(), CLIENT_AUTH);
             return KeyRing.of(
                     trusted,
                     isAccepted ? presented : null,
@@ -51,14 +52,30 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
         }
     }
 
+    /**
+     * Returns why a peer with these CAs rejects a certificate, or null if its issuer and its purpose are acceptable.
+     *
+     * @param isServer true if the certificate's owner accepts the connection, false if it connects
+     */
+    public static @Nullable String rejection(String certificate, boolean isServer, String caFile, String caDirectory)
+            throws IOException, GeneralSecurityException {
+        List<X509Certificate> chain = Credentials.load(certificate, () -> Pem.certificates(Path.of(certificate)));
+        if (!Credentials.isTrusted(chain, TlsContexts.trusted(caFile, caDirectory))) {
+            return "none of these CAs has issued it";
+        }
+        return allows(chain, isServer ? SERVER_AUTH : CLIENT_AUTH)
+                ? null
+                : "its extended key usage lacks " + (isServer ? "serverAuth" : "clientAuth");
+    }
+
     /** Returns the files that a node presents when it connects to another node. */
     KeyFiles outgoing() {
         return client.certificate().isEmpty() || client.key().isEmpty() ? server : client;
     }
 
-    private static boolean allowsClientAuth(Credentials credentials) throws GeneralSecurityException {
-        List<String> usages = credentials.chain().get(0).getExtendedKeyUsage();
-        return usages == null || usages.contains(CLIENT_AUTH);
+    private static boolean allows(List<X509Certificate> chain, String usage) throws GeneralSecurityException {
+        List<String> usages = chain.get(0).getExtendedKeyUsage();
+        return usages == null || usages.contains(usage);
     }
 
     private static @Nullable Path pathIf(boolean isUsable, String file) {
