@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EdgeSiteTest {
     @TempDir
@@ -59,6 +63,18 @@ class EdgeSiteTest {
             assertThatThrownBy(() -> site.deployment().queryAtomically(() -> client.get("stock")))
                     .hasMessageContaining("cannot wait inside a condition");
             assertThat(client.get("stock")).isEqualTo("7");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"requirepass other", "user default off", "user app on >secret ~* +get"})
+    void shouldUseThePasswordLikeAMachineWhenAFileHasOtherLogins(String line) throws IOException {
+        Path file = Files.writeString(directory.resolve("machine.conf"), line);
+
+        try (EdgeSite site = EdgeSite.start(options().configFile(file))) {
+            assertThat(site.deployment().username()).isEmpty();
+            assertThat(site.deployment().password()).isEqualTo("secret");
+            assertThat(site.machine(0).client().incr("stock")).isEqualTo(1);
         }
     }
 

@@ -57,6 +57,9 @@ final class ConfigImport implements RedisConfParser.Host {
 
     private @Nullable UserFile aclFile;
     private boolean production;
+    /** True if an explicit password replaces the default user, and never selects another. */
+    private boolean hasMachineLogins;
+
     private List<String> openUsers = List.of();
 
     /** @param aclFile the builder's ACL file, or null */
@@ -73,7 +76,7 @@ final class ConfigImport implements RedisConfParser.Host {
         config = new ServerConfig(profile);
         modules = new ModuleFilter(draft, config, overridden);
         hasExplicitAcl = aclFile != null || !explicit.text(ConfigKey.ACLFILE).isEmpty();
-        fileNames = files.stream().map(ConfigImport::nameOf).collect(Collectors.joining(" and "));
+        fileNames = files.stream().map(ConfigFile::name).collect(Collectors.joining(" and "));
         for (ConfigFile file : files) {
             int earlier = order.size();
             for (Directive directive : file.directives()) {
@@ -82,11 +85,6 @@ final class ConfigImport implements RedisConfParser.Host {
                 order.add(directive);
             }
         }
-    }
-
-    private static String nameOf(ConfigFile file) {
-        List<Directive> all = file.directives();
-        return all.isEmpty() ? "the empty file" : all.get(all.size() - 1).file().toString();
     }
 
     private void supersede(Directive later, int earlier) {
@@ -131,6 +129,7 @@ final class ConfigImport implements RedisConfParser.Host {
      * @throws io.clusterjar.engine.config.FatalConfigException if a line is invalid
      */
     ServerConfig merge(FileLogins logins) {
+        hasMachineLogins = logins.areOfMachines();
         readFiles();
         String required = config.text(ConfigKey.REQUIREPASS);
         String masterAuth = config.text(ConfigKey.MASTERAUTH);
@@ -144,6 +143,7 @@ final class ConfigImport implements RedisConfParser.Host {
     /** Merges like {@link #merge}, but also applies the directives that describe a server's addresses and master. */
     ServerConfig mergeForProduction() {
         production = true;
+        hasMachineLogins = true;
         readFiles();
         draft.applyTo(config);
         AclImport users = users();
@@ -235,7 +235,7 @@ final class ConfigImport implements RedisConfParser.Host {
     }
 
     private @Nullable String reason(ConfigKey key, boolean tls, @Nullable String certificateReason) {
-        if (key == ConfigKey.REQUIREPASS && !production) {
+        if (key == ConfigKey.REQUIREPASS && !hasMachineLogins) {
             return null; // the builder's password may only select a user
         }
         // The builder's output limits replace only those of the client classes that it names.
@@ -298,7 +298,7 @@ final class ConfigImport implements RedisConfParser.Host {
                 switch (directive.name()) {
                     case "user" ->
                         hasExplicitAcl
-                                || (production && subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
+                                || (hasMachineLogins && subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
                                 || explicit.users().stream().anyMatch(user -> user.split(" ", 2)[0].equals(subject));
                     case "rename-command" ->
                         explicit.commandRenames().stream()

@@ -17,9 +17,10 @@ final class FileLogins {
      * The logins that no loaded file determines.
      *
      * @param operator for the links between the masters of a cluster, which carry moved keys and searches
+     * @param likeMachines true for an edge site in one JVM, which treats the password as its machines do
      */
-    record Supplied(boolean replicas, boolean sentinels, boolean operator) {
-        static final Supplied NONE = new Supplied(false, false, false);
+    record Supplied(boolean replicas, boolean sentinels, boolean operator, boolean likeMachines) {
+        static final Supplied NONE = new Supplied(false, false, false, false);
     }
 
     private final Supplied supplied;
@@ -43,7 +44,10 @@ final class FileLogins {
     void apply(ServerConfig config, ConfigDraft options, String written, @Nullable AclImport acl) {
         users = acl;
         PasswordOption option = new PasswordOption(config.text(ConfigKey.REQUIREPASS), true, old -> true);
-        if (acl != null) {
+        if (acl != null && areOfMachines()) {
+            acl.applyInProduction(options.sets(ConfigKey.REQUIREPASS));
+            option = PasswordOption.NONE;
+        } else if (acl != null) {
             if (master != null && master.users != null) {
                 acl.follow(master.users);
             }
@@ -84,6 +88,10 @@ final class FileLogins {
 
     private static Login replicaLogin(ServerConfig config) {
         return new Login(config.text(ConfigKey.MASTERUSER), config.text(ConfigKey.MASTERAUTH));
+    }
+
+    boolean areOfMachines() {
+        return supplied.likeMachines();
     }
 
     PasswordOption password() {

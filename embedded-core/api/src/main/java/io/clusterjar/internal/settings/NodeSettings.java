@@ -120,7 +120,10 @@ public final class NodeSettings {
                 (sentinel != null || isNamedSo ? sentinelFiles : nodeFiles).add(file);
             }
             FileLogins.Supplied supplied = new FileLogins.Supplied(
-                    nodeFiles.isEmpty() || hasMachineFiles, hasSentinels && sentinelFiles.isEmpty(), isCluster);
+                    nodeFiles.isEmpty() || hasMachineFiles,
+                    hasSentinels && sentinelFiles.isEmpty(),
+                    isCluster,
+                    hasMachineFiles);
             Resolved master = null;
             for (ConfigImport merger : mergers(nodeFiles, profile)) {
                 FileLogins logins = new FileLogins(supplied, master == null ? null : master.logins);
