@@ -168,8 +168,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      *
      * <p>Sentinels authenticate to the nodes with {@code auth-user} and {@code auth-pass}. Without a
      * {@code sentinel.conf}, these default to the nodes' {@code masteruser} and {@code masterauth}. With
-     * {@code auth-pass} alone they use the file's {@code auth-user}, or else the default user. They authenticate to each
-     * other with {@code sentinel-user} and {@code sentinel-pass}.
+     * {@code auth-pass} alone they use the file's {@code auth-user}, or else the default user. They authenticate to
+     * each other with {@code sentinel-user} and {@code sentinel-pass}.
      *
      * <p>Sentinels report the initial master under its {@code replica-announce-ip}, if it listens there and that is not
      * a loopback IP address. A host name also needs {@code resolve-hostnames} and {@code announce-hostnames}. If
@@ -186,7 +186,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * </ul>
      *
      * <p>Sentinels use the command names that {@code config("rename-command", ..)} defines on the nodes. If files
-     * configure both nodes and sentinels, a command that the nodes' file renames needs a {@code sentinel rename-command}.
+     * configure both nodes and sentinels, a command that the nodes' file renames needs a
+     * {@code sentinel rename-command}.
      *
      * @throws IllegalArgumentException if the option is unknown or the value is invalid; some values are validated only
      *     at the start

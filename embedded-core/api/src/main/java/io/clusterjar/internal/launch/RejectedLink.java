@@ -23,7 +23,8 @@ record RejectedLink(
                 " cannot replicate from ",
                 "masteruser",
                 "masterauth",
-                "Set masteruser and masterauth to a user with +psync +replconf +ping, and do not rename these commands"),
+                "Set masteruser and masterauth to a user with +psync +replconf +ping, and do not rename these"
+                        + " commands"),
         MONITORING(
                 " cannot monitor ",
                 "auth-user",

@@ -8,8 +8,8 @@ final class FileRoles {
     private FileRoles() {}
 
     /**
-     * Returns the files of the masters, followed by those of each kind of replica. A file with {@code replicaof} is that
-     * of a replica, and the first file without it is the master's. All other files apply to every node.
+     * Returns the files of the masters, followed by those of each kind of replica. A file with {@code replicaof} is
+     * that of a replica, and the first file without it is the master's. All other files apply to every node.
      */
     static List<List<ConfigFile>> split(List<ConfigFile> files) {
         List<ConfigFile> own = new ArrayList<>();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasCertificate true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate
  * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
  * @param passed the directives of a later release that take effect, as byte strings
- * @param operator the user and password, as byte strings, with which the masters of a test cluster move keys and search;
- *     empty for {@code masteruser} and {@code masterauth}
+ * @param operator the user and password, as byte strings, with which the masters of a test cluster move keys and
+ *     search; empty for {@code masteruser} and {@code masterauth}
  */
 public record ImportedFiles(
         @Nullable String acl,
