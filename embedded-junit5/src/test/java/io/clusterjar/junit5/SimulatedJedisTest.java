@@ -129,6 +129,7 @@ class SimulatedJedisTest {
 
             assertThat(Duration.between(began, cluster.clock().now()))
                     .isBetween(Duration.ofSeconds(10), Duration.ofSeconds(11));
+            cluster.clock().advance(Duration.ofSeconds(6));
             assertThat(jedis.set("k", "3")).isEqualTo("OK"); // a new 10 s deadline, within which the failover completes
         }
     }

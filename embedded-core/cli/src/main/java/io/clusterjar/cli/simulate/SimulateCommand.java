@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             "  Check the protocol invariants under the standard faults:",
             "    clusterjar simulate",
             "  Find a lost write, and shrink it to the faults that cause it:",
-            "    clusterjar simulate --check no-lost-writes --node-timeout 2s --duration 20s",
+            "    clusterjar simulate --check no-lost-writes --node-timeout 2s --duration 1m",
             "  Check the history of reads and writes:",
             "    clusterjar simulate --workload register --check history",
             "  Run one plan against Sentinel:",

@@ -103,17 +103,17 @@ class SimulateCommandTest {
 
     @Test
     void shouldShrinkAndReplayALostWriteWhenTheExampleOfTheHelpRuns() throws IOException {
-        String example = "--check no-lost-writes --node-timeout 2s --duration 20s";
+        String example = "--check no-lost-writes --node-timeout 2s --duration 1m";
         assertThat(simulate("--help").out()).contains("clusterjar simulate " + example);
 
-        // Seed 7 is the one of the default seeds that fails.
-        Result result = simulate(example + " --seeds 7 --shrink-runs 6 -o", directory.toString());
+        // Seed 6 is the first of the default seeds that fails.
+        Result result = simulate(example + " --seeds 6 --shrink-runs 6 -o", directory.toString());
 
         assertThat(result.exitCode()).isEqualTo(1);
-        Path page = directory.resolve("clusterjar-seed-7-shrunk.html");
+        Path page = directory.resolve("clusterjar-seed-6-shrunk.html");
         assertThat(result.out())
-                .contains("Seed 7 violates no-lost-writes", "to 1 fault in", "Timeline: " + page, "FAILED: 1 of 1 seed")
-                .contains("SADD s5 from client beside-node-3", "planes=replication", "Client beside-NODE is");
+                .contains("Seed 6 violates no-lost-writes", "to 1 fault in", "Timeline: " + page, "FAILED: 1 of 1 seed")
+                .contains("SADD s3 from client beside-node-2", "crash node-2", "Client beside-NODE is");
         assertThat(Files.readString(page)).contains("acknowledged writes lost");
         List<String> commands = result.out()
                 .lines()
