@@ -1,5 +1,7 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.acl.Users;
+import java.util.function.Predicate;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ImportedFiles.Origins;
 import io.clusterjar.engine.config.NodeLogin;
@@ -56,6 +58,10 @@ public final class LinkVerifier {
                         find(nodes, node.redisNode().view().master());
                 if (master.isPresent()) {
                     verifyReplica(node, master.get(), hasSentinels);
+                    requireUser(
+                            master.get(),
+                            "the replicas: +psync +replconf +ping",
+                            link -> link.rejection("PSYNC", "?", "-1") == null || link.rejection("SYNC") == null);
                 }
             } else if (node.kind() == NodeDefinition.Kind.PROCESS) {
                 find(nodes, node.status().masterAddress().orElse(null))
@@ -177,6 +183,30 @@ public final class LinkVerifier {
                 throw new RejectedLink(kind, sentinel, server, master.name(), auth, loginError)
                         .exception(error, request.split(" ", -1));
             }
+        }
+        if (!isPeer) {
+            requireUser(server, "the sentinels, which run " + String.join(", ", requests), user -> forFailover(user, master)
+                    .stream()
+                    .allMatch(request -> rejection(user, master, request) == null));
+        }
+    }
+
+    /**
+     * Verifies that the ACL file itself has a suitable user, because a deployment adds one for a login whose file is not
+     * loaded. The ACL file of an edge machine is for its clients only.
+     */
+    private static void requireUser(ManagedNode server, String purpose, Predicate<DryRun> suffices) {
+        Origins origins = origins(server);
+        if (origins.aclFile().isEmpty() || server.definition().config().protectsData()) {
+            return;
+        }
+        List<DryRun> users = server.redisNode()
+                .inspector()
+                .dryRun()
+                .asEachUser(name -> name.equals(Users.DEFAULT) || origins.lines().containsKey("user " + name));
+        if (users.stream().noneMatch(suffices)) {
+            throw new RejectedLinkException(origins.aclFile() + " has no enabled user with the permissions of " + purpose
+                    + ". Real servers cannot fail over with this file. Add such a user");
         }
     }
 

@@ -231,7 +231,7 @@ class ConfigFileTest {
                 ""
             })
     void shouldKeepWorkingAndNeverWriteTheFileWhenAnAclFileDefinesTheDefaultUser(String line) throws IOException {
-        Path file = write("users.acl", line, "user app on >pw ~cart:* +@all");
+        Path file = write("users.acl", line, "user app on >pw ~cart:* &* +@all");
         byte[] before = Files.readAllBytes(file);
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().aclFile(file).startStepped(1)) {
             assertReplicates(redis);

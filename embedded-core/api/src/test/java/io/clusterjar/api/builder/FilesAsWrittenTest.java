@@ -210,6 +210,19 @@ class FilesAsWrittenTest {
     }
 
     @Test
+    void shouldRefuseAnAclFileAloneWhenNoneOfItsUsersSuffices() throws IOException {
+        String app = "user default off;user app on >hush-app ~* &* +@all -@admin";
+        Path forClients = write("clients.acl", app + ";user old off >hush-old +@all");
+        Path forReplicas = write("replicas.acl", app + ";user copy on >hush-copy +psync +replconf");
+
+        assertRefused(EmbeddedRedis.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
+        assertRefused(EmbeddedCluster.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
+        assertRefused(withoutFiles().aclFile(forReplicas), "replicas.acl", "SLAVEOF");
+        EmbeddedCluster.builder().replicas(0).aclFile(forClients).startStepped(1).close();
+        EmbeddedCluster.builder().replicas(1).aclFile(forReplicas).startStepped(1).close();
+    }
+
+    @Test
     void shouldIgnoreRequirepassWhenAnAclFileLacksTheDefaultUser() throws IOException {
         Path acl = write("users.acl", "user app on >hush-app");
 

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.core;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
@@ -50,6 +52,19 @@ public final class DryRun {
         }
         user = found;
         return null;
+    }
+
+    /** Returns a connection for each enabled user with a selected name, as if its password were known. */
+    public List<DryRun> asEachUser(Predicate<String> names) {
+        List<DryRun> connections = new ArrayList<>();
+        for (User each : access.users().all()) {
+            if (each.isEnabled() && names.test(each.name())) {
+                DryRun connection = new DryRun(access, commands);
+                connection.user = each;
+                connections.add(connection);
+            }
+        }
+        return connections;
     }
 
     /** Returns the error reply that would reject the request, or null if it would run. */
