@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsHandshake {
     private TlsHandshake() {}
 
-    /** @param isBus true for the cluster bus, which verifies a client certificate despite {@code tls-auth-clients no} */
+    /** @param isBus true for the cluster bus, which verifies clients despite {@code tls-auth-clients no} */
     static void check(ServerFiles from, ServerFiles to, boolean isBus) {
         verify(to.last(ConfigKey.TLS_CERT_FILE), to, from, true);
         if (isBus || to.withValue(ConfigKey.TLS_AUTH_CLIENTS, "no") == null) {
