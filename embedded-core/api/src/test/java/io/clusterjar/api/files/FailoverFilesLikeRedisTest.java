@@ -49,8 +49,8 @@ class FailoverFilesLikeRedisTest {
     private static final Pattern SELECTED = Pattern.compile(System.getProperty("clusterjar.test.rows", ""));
 
     /** The rows that the default CI run gives to real servers. */
-    private static final Pattern SAMPLE = Pattern.compile(
-            "sentinel, (one password|a file for each node)|cluster, elections|in both files|on all links|the fewest");
+    private static final Pattern SAMPLE = Pattern.compile("all logins|no masterauth|no auth-pass|has no channels"
+            + "|only the replica has masterauth|no-failover|CONFIG in both|on the sentinels|on all links|the fewest");
 
     /** The real servers mostly wait. Each row reserves a block of ports. */
     private static final int CONCURRENT_ROWS = 12;
