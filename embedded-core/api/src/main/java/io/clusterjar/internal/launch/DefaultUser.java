@@ -11,11 +11,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The default user with which a server will start. */
-final class DefaultUser {
+public final class DefaultUser {
     private DefaultUser() {}
 
     /** Returns true if that user has {@code nopass}, which is what activates protected mode. */
-    static boolean isNoPass(ServerConfig config) {
+    public static boolean isNoPass(ServerConfig config) {
         String acl = config.imported().acl();
         if (acl == null && !config.text(ConfigKey.ACLFILE).isEmpty()) {
             // Only the server reads this file. Its replicas have a password if the default user needs one.

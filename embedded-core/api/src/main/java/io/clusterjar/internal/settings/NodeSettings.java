@@ -310,6 +310,9 @@ public final class NodeSettings {
             }
             boolean isCluster = config.flag(ConfigKey.CLUSTER_ENABLED);
             tlsLinks().checkReplicas(isCluster || hasSentinels);
+            for (Resolved role : roles.subList(0, hasSentinels ? roles.size() : 1)) {
+                protectedMode().check(role.nodeFiles(), role.config, parameters, "password(..) or config(\"protected-mode\", \"no\")");
+            }
             if (isCluster) {
                 requireCandidate(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER, "yes");
             } else if (hasSentinels) {
@@ -383,7 +386,18 @@ public final class NodeSettings {
             ServerConfig sentinel = merger.merge(new FileLogins(FileLogins.Supplied.NONE, null));
             tlsLinks().checkSentinels(merger.files(), own, hasReplicas, hasPeers);
             ParameterCheck.check(sentinelFiles, config.profile(), own, tls);
+            if (hasPeers) {
+                String remedy = "sentinelConfig(\"requirepass\", ..) or sentinelConfig(\"protected-mode\", \"no\")";
+                protectedMode().check(merger.files(), sentinel, own, remedy);
+            }
             return sentinel;
+        }
+
+        private ProtectedMode protectedMode() {
+            List<Directive> all = new ArrayList<>();
+            roles.forEach(role -> all.addAll(role.nodeFiles().directives()));
+            sentinelFiles.forEach(file -> all.addAll(file.directives()));
+            return ProtectedMode.of(all);
         }
 
         private ServerFiles nodeFiles() {

@@ -96,7 +96,7 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
             Directive cause, String effect, ServerFiles files, String method) {
         return new IllegalArgumentException(cause.masked() + ": " + effect + ", but " + files.name() + " lacks"
                 + " tls-replication yes, so Redis cannot connect. Add it"
-                + elsewhere(method + "(\"tls-replication\", \"yes\")"));
+                + elsewhere(method + "(\"tls-replication\", \"yes\")" + (files.tlsOnly() == null ? " and tls()" : "")));
     }
 
     private static String elsewhere(String option) {

@@ -1,6 +1,7 @@
 package io.clusterjar.api.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.AwaitTimeoutException;
@@ -207,6 +208,46 @@ class FilesAsWrittenTest {
             redis.client().set("cart:1", "book");
             assertThatThrownBy(() -> redis.client().set("order:1", "book")).hasMessageContaining("NOPERM");
         }
+    }
+
+    @Test
+    void shouldRefuseProtectedModeWhenTheServersUseOtherAddresses() throws IOException {
+        String remote = "sentinel monitor stock 192.0.2.1 6379 2;";
+        String on = "protected-mode yes";
+
+        assertRefused(files(on, remote), "redis.conf:1: protected-mode yes", "sentinel.conf:3:", "password(..)");
+        assertRefused(files("hz 10", remote + on), "sentinel.conf:4: protected-mode yes", "sentinelConfig(");
+        files(on, on).startStepped(1).close();
+        files(on, remote).password("hush").startStepped(1).close();
+        files(on, remote).config("protected-mode", "no").startStepped(1).close();
+        files("hz 10", remote + on).sentinelConfig("requirepass", "hush").startStepped(1).close();
+
+        Path replica = write("replica.conf", "replicaof redis-master 6379;" + on);
+        assertRefused(
+                EmbeddedRedis.builder().replicas(1).configFile(write("master.conf", on)).configFile(replica),
+                "master.conf:1: protected-mode yes");
+        EmbeddedRedis.builder()
+                .replicas(1)
+                .configFile(write("master.conf", "hz 10"))
+                .configFile(replica)
+                .startStepped(1)
+                .close();
+    }
+
+    @Test
+    void shouldStartWithTheAdvisedOptionsWhenNodesWithBothPortsLackTlsReplication() throws IOException {
+        assertRefused(files("tls-port 6380", SENTINEL_TLS), "config(\"tls-replication\", \"yes\") and tls()");
+
+        assertThatCode(files("tls-port 6380", SENTINEL_TLS).config("tls-replication", "yes").tls()::spec)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldTakeAFileForAReplicaWhenAFileWithReplicaofIncludesIt() throws IOException {
+        write("replica.conf", LOGIN);
+        Path replica = write("command-line.conf", REPLICA + "include replica.conf");
+
+        assertRefused(files("requirepass hush", AUTH_PASS).configFile(replica), "After a failover", "masterauth");
     }
 
     @Test
