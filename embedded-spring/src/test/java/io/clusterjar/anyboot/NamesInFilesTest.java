@@ -86,6 +86,13 @@ class NamesInFilesTest {
     }
 
     @Test
+    void shouldGetTheSelectingPasswordWhenOnlyProductionCanResolveItsOwn() {
+        assertWritesOnlyCarts(new Application(Client.LETTUCE, SelectedUser.class)
+                .redis("username", "shop")
+                .redis("password", "${PRODUCTION}"));
+    }
+
+    @Test
     void shouldKeepThePasswordWhenTheFileHasOnlyItsHash() {
         assertWritesOnlyCarts(new Application(Client.LETTUCE, HashedDefault.class).redis("password", "shop-secret"));
     }

@@ -21,10 +21,12 @@ public record ClientCredentials(@Nullable String user, String password) {
 
     /**
      * Returns these credentials if the deployment defines their user, or else the deployment's own. Those never replace
-     * a login if they would bypass the users of a loaded file.
+     * a login if they would bypass the users of a loaded file. They do replace a password of the same user that is a
+     * placeholder, which only production can resolve.
      */
     public ClientCredentials validIn(RedisDeployment deployment) {
-        return isDefinedIn(deployment) || LoadedNames.usesAddedUser(deployment)
+        boolean lacksPassword = password.contains("${") && deployment.username().equals(user);
+        return (isDefinedIn(deployment) && !lacksPassword) || LoadedNames.usesAddedUser(deployment)
                 ? this
                 : of(deployment.username(), deployment.password());
     }
