@@ -1,5 +1,6 @@
 package io.clusterjar.internal.settings;
 
+import java.util.Collections;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.sentinel.SentinelConfCheck;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
@@ -13,6 +14,10 @@ import java.util.Set;
 final class SentinelLineCheck {
     private static final String MONITOR = "monitor";
     private static final String RESOLVE = "resolve-hostnames";
+
+    /** The directives and options that decide whether a sentinel can use the other servers. */
+    private static final Set<String> LOGINS = Set.of(
+            "auth-user", "auth-pass", "sentinel-user", "sentinel-pass", "rename-command", "requirepass", "user", "tls-replication");
 
     private SentinelLineCheck() {}
 
@@ -43,7 +48,28 @@ final class SentinelLineCheck {
                 Directive directive = own.get(index);
                 return directive.line().error("sentinel " + option(directive) + ": " + reason + remedy(reason));
             });
+            files.forEach(other -> requireSameLogins(file, other));
         }
+    }
+
+    /** All sentinels get the merged files, so the file of one sentinel would hide what that of another lacks. */
+    private static void requireSameLogins(ConfigFile file, ConfigFile other) {
+        if (Collections.disjoint(masters(file), masters(other))) {
+            return;
+        }
+        for (Directive line : file.directives()) {
+            if (LOGINS.contains(line.name().equals("sentinel") ? option(line) : line.name())
+                    && other.directives().stream().noneMatch(each -> isSame(each, line))) {
+                throw new IllegalArgumentException(line.masked() + ": " + other.name() + " monitors the same master"
+                        + " without this line, but all sentinels of a deployment have the same configuration. Make the"
+                        + " files agree, or load one of them");
+            }
+        }
+    }
+
+    private static boolean isSame(Directive one, Directive other) {
+        return one.name().equals(other.name())
+                && one.line().arguments().equals(other.line().arguments());
     }
 
     private static Set<String> mastersOfOthers(ConfigFile file, List<ConfigFile> files) {

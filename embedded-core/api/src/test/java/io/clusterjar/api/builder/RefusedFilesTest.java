@@ -1,7 +1,9 @@
 package io.clusterjar.api.builder;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterjar.DeploymentBuilder;
@@ -188,17 +190,23 @@ class RefusedFilesTest {
                 .isNotNull();
     }
 
-    @Test
-    void shouldUseTheLaterLineWhenTheFilesOfTwoSentinelsHaveTheSameMaster() throws IOException {
-        String lines = "sentinel monitor m 127.0.0.1 6379 2;sentinel rename-command m CONFIG ";
-        Path first = write("a.conf", lines + "other");
+    @ParameterizedTest
+    @ValueSource(strings = {"sentinel auth-pass m hush", "sentinel rename-command m CONFIG CONFIG", "requirepass hush"})
+    void shouldRefuseTheFilesOfTwoSentinelsWhenOnlyOneHasALogin(String line) throws IOException {
+        String monitor = "sentinel monitor m 127.0.0.1 6379 2;";
+        Path with = write("a.conf", monitor + line);
+        Path without = write("b.conf", monitor + "port 26380");
+
+        for (List<Path> order : List.of(List.of(with, without), List.of(without, with))) {
+            assertThatThrownBy(EmbeddedSentinel.builder().configFile(order.get(0)).configFile(order.get(1))::spec)
+                    .hasMessageContainingAll(with + ":2", without.toString())
+                    .hasMessageNotContaining("hush");
+        }
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
-                .configFile(first)
-                .configFile(write("b.conf", lines + "CONFIG"))
+                .configFile(with)
+                .configFile(write("c.conf", monitor + "port 26381;" + line))
                 .startStepped(1)) {
             assertThat(redis.masterNames()).containsExactly("m");
-            assertThat(redis.overriddenDirectives())
-                    .contains(first + ":2: sentinel rename-command *** (a later file overrides it)");
         }
     }
 
