@@ -109,9 +109,10 @@ public final class Predixy extends ProxySpec {
     }
 
     private static Path included(Path root, Path including, String name) {
-        List<UserFile> found = name.startsWith("/") || root.getFileSystem().getPath(name).isAbsolute()
-                ? new FileLookup(UserFile.of(root), true).find(UserFile.of(including), name)
-                : List.of();
+        List<UserFile> found =
+                name.startsWith("/") || root.getFileSystem().getPath(name).isAbsolute()
+                        ? new FileLookup(UserFile.of(root), true).find(UserFile.of(including), name)
+                        : List.of();
         return found.size() == 1
                 ? Objects.requireNonNull(found.get(0).localPath(), "a path has a local path")
                 : including.resolveSibling(name);

@@ -1,10 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.access.Handles;
-import io.clusterjar.internal.findings.Findings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.findings.Findings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -121,7 +121,8 @@ class TrafficAndWriteCountsTest {
             master.execute("SET", "b", value);
         }
 
-        assertThat(Findings.of(Handles.deployment(cluster)).orElseThrow().evictedRequests()).isPositive();
+        assertThat(Findings.of(Handles.deployment(cluster)).orElseThrow().evictedRequests())
+                .isPositive();
         assertThat(cluster.writeCounts()).extracting(WriteCounts::acknowledged).containsExactly(12_000L);
     }
 

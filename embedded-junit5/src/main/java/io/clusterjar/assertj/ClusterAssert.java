@@ -39,7 +39,8 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
      */
     public ClusterAssert hasConverged() {
         return verify(
-                nonNullActual().isConverged(), "all nodes to agree, to reach each other, to be in sync and to accept writes");
+                nonNullActual().isConverged(),
+                "all nodes to agree, to reach each other, to be in sync and to accept writes");
     }
 
     /**

@@ -136,10 +136,10 @@ class NamesInFilesTest {
     }
 
     private static void assertFails(Application application, String... parts) {
-        assertThatThrownBy(() -> application.run().close()).satisfies(it -> assertThat(
-                        NestedExceptionUtils.getMostSpecificCause(it))
-                .hasMessageContainingAll(parts)
-                .hasMessageNotContaining("secret"));
+        assertThatThrownBy(() -> application.run().close())
+                .satisfies(it -> assertThat(NestedExceptionUtils.getMostSpecificCause(it))
+                        .hasMessageContainingAll(parts)
+                        .hasMessageNotContaining("secret"));
     }
 
     private static void assertWritesOnlyCarts(Application application) {
@@ -152,7 +152,9 @@ class NamesInFilesTest {
     private static void assertWritesTo(String master, Application application) {
         try (var context = application.run()) {
             write("cart:1", context);
-            assertThat(context.getBean(EmbeddedSentinel.class).masterNamed(master).keyCount())
+            assertThat(context.getBean(EmbeddedSentinel.class)
+                            .masterNamed(master)
+                            .keyCount())
                     .isOne();
         }
     }

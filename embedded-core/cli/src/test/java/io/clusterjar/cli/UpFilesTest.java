@@ -92,7 +92,10 @@ class UpFilesTest {
             throws Exception {
         try (Invocation up = up(flags, nodes, sentinels)) {
             assertThat(up.exitCode()).isNotZero();
-            assertThat(up.err()).contains(".conf:1: ", remedy).doesNotContain("hush").doesNotContainPattern("\\w\\(");
+            assertThat(up.err())
+                    .contains(".conf:1: ", remedy)
+                    .doesNotContain("hush")
+                    .doesNotContainPattern("\\w\\(");
         }
     }
 

@@ -44,7 +44,8 @@ class SourceAddressTest {
     @Test
     void shouldConnectFromTheAddressWhenAClusterNodeMeetsAnother() throws IOException {
         try (ServerSocket peer = listen();
-                InProcessServer server = InProcessServer.redis(file("cluster-enabled yes\ncluster-port " + FreePorts.next()));
+                InProcessServer server =
+                        InProcessServer.redis(file("cluster-enabled yes\ncluster-port " + FreePorts.next()));
                 Jedis client = server.client()) {
             String port = Integer.toString(peer.getLocalPort());
             client.sendCommand(Protocol.Command.CLUSTER, "MEET", "127.0.0.1", port, port);

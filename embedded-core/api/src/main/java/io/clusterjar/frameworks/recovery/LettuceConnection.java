@@ -136,7 +136,8 @@ final class LettuceConnection {
             isLate = true;
             return connection.call("isClosed").isTrue() || !endReconnectDelay();
         }
-        if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote && isWrongNode(remote.getPort())) {
+        if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote
+                && isWrongNode(remote.getPort())) {
             nodePorts = Set.of();
             Polling.resultOf("the channel to the wrong node has closed", (Future<?>)
                     channel.call("close").as(Future.class));

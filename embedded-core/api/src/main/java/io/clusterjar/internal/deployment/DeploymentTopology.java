@@ -1,13 +1,10 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.launch.OutsideNodes;
 import io.clusterjar.internal.managed.ControlPlane;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

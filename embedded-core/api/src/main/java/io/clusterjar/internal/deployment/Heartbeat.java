@@ -35,8 +35,9 @@ record Heartbeat(Server observer, Server peer, StreamPlane plane, long timeoutMs
                     + ", and times out after " + format(timeoutMs) + remedy());
         }
         if (silenceMs - roundTripMs > (timeoutMs - roundTripMs) / OVERDUE_DIVISOR) {
-            return Optional.of(peer.name() + " has not answered a ping of " + observer.name() + " for "
-                    + format(silenceMs) + ". After a black hole, pings wait for a retransmission, which fastForward skips");
+            return Optional.of(
+                    peer.name() + " has not answered a ping of " + observer.name() + " for " + format(silenceMs)
+                            + ". After a black hole, pings wait for a retransmission, which fastForward skips");
         }
         return Optional.empty();
     }

@@ -1,11 +1,10 @@
 package io.clusterjar.internal.findings;
 
-import io.clusterjar.engine.recording.Position;
-import java.util.Objects;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.recording.KeyChange;
+import io.clusterjar.engine.recording.Position;
 import io.clusterjar.engine.recording.RecordReader;
 import io.clusterjar.engine.recording.RecordedRequest;
 import io.clusterjar.engine.recording.RequestRecording;
@@ -22,6 +21,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -188,7 +188,8 @@ final class Analysis {
                 .filter(RecordedRequest::isAcknowledgedWrite)
                 .map(write -> Objects.requireNonNull(write.position()))
                 .toList();
-        boolean allDecided = open.isEmpty() && recording.evictedWrites() == 0 && recording.horizonNs() == Long.MIN_VALUE;
+        boolean allDecided =
+                open.isEmpty() && recording.evictedWrites() == 0 && recording.horizonNs() == Long.MIN_VALUE;
         return !search.hasUnknownData() && (allDecided || EvictedLosses.areRuledOut(recording, holders, open));
     }
 

@@ -1,7 +1,6 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.acl.Users;
-import java.util.function.Predicate;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ImportedFiles.Origins;
 import io.clusterjar.engine.config.NodeLogin;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,9 +185,11 @@ public final class LinkVerifier {
             }
         }
         if (!isPeer) {
-            requireUser(server, "the sentinels, which run " + String.join(", ", requests), user -> forFailover(user, master)
-                    .stream()
-                    .allMatch(request -> rejection(user, master, request) == null));
+            requireUser(
+                    server,
+                    "the sentinels, which run " + String.join(", ", requests),
+                    user -> forFailover(user, master).stream()
+                            .allMatch(request -> rejection(user, master, request) == null));
         }
     }
 
@@ -203,10 +205,11 @@ public final class LinkVerifier {
         List<DryRun> users = server.redisNode()
                 .inspector()
                 .dryRun()
-                .asEachUser(name -> name.equals(Users.DEFAULT) || origins.lines().containsKey("user " + name));
+                .asEachUser(
+                        name -> name.equals(Users.DEFAULT) || origins.lines().containsKey("user " + name));
         if (users.stream().noneMatch(suffices)) {
-            throw new RejectedLinkException(origins.aclFile() + " has no enabled user with the permissions of " + purpose
-                    + ". Real servers cannot fail over with this file. Add such a user");
+            throw new RejectedLinkException(origins.aclFile() + " has no enabled user with the permissions of "
+                    + purpose + ". Real servers cannot fail over with this file. Add such a user");
         }
     }
 

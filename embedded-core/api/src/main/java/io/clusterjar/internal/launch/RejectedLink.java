@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param loginError the reply to it, or null
  */
 record RejectedLink(
-        Kind kind, ManagedNode from, ManagedNode to, String master, List<String> auth, @Nullable String loginError) {
+        Kind kind,
+        ManagedNode from,
+        ManagedNode to,
+        String master,
+        List<String> auth,
+        @Nullable String loginError) {
     enum Kind {
         REPLICATION(
                 " cannot replicate from ",

@@ -203,8 +203,8 @@ final class ConfigImport implements RedisConfParser.Host {
     }
 
     private ServerConfig withOrigins(Map<String, String> lines) {
-        Origins origins = new Origins(
-                Objects.toString(aclFile, ""), userLines, renameLines, production ? "" : fileNames, lines);
+        Origins origins =
+                new Origins(Objects.toString(aclFile, ""), userLines, renameLines, production ? "" : fileNames, lines);
         config.imported(config.imported().withOverridden(overridden).withOrigins(origins));
         return config;
     }

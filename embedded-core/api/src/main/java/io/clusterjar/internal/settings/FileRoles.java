@@ -27,7 +27,8 @@ final class FileRoles {
 
     private static boolean isOfReplica(ConfigFile file) {
         return file.directives().stream()
-                .anyMatch(line -> (line.name().equals("replicaof") || line.name().equals("slaveof"))
-                        && !line.argument(0).equalsIgnoreCase("no"));
+                .anyMatch(
+                        line -> (line.name().equals("replicaof") || line.name().equals("slaveof"))
+                                && !line.argument(0).equalsIgnoreCase("no"));
     }
 }

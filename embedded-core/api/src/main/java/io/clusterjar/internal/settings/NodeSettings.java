@@ -311,7 +311,12 @@ public final class NodeSettings {
             boolean isCluster = config.flag(ConfigKey.CLUSTER_ENABLED);
             tlsLinks().checkReplicas(isCluster || hasSentinels);
             for (Resolved role : roles.subList(0, hasSentinels ? roles.size() : 1)) {
-                protectedMode().check(role.nodeFiles(), role.config, parameters, "password(..) or config(\"protected-mode\", \"no\")");
+                protectedMode()
+                        .check(
+                                role.nodeFiles(),
+                                role.config,
+                                parameters,
+                                "password(..) or config(\"protected-mode\", \"no\")");
             }
             if (isCluster) {
                 requireCandidate(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER, "yes");
@@ -428,7 +433,9 @@ public final class NodeSettings {
                         validator,
                         new SentinelRenames(
                                 nodeFiles != null && nodeFiles.isLoaded(),
-                                parameters.resolveWithoutModules(config.profile()).commandRenames(),
+                                parameters
+                                        .resolveWithoutModules(config.profile())
+                                        .commandRenames(),
                                 config));
             } catch (FatalConfigException e) {
                 throw new IllegalArgumentException(e.summary(), e);

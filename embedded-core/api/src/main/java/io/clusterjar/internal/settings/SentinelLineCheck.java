@@ -1,10 +1,10 @@
 package io.clusterjar.internal.settings;
 
-import java.util.Collections;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.sentinel.SentinelConfCheck;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,14 @@ final class SentinelLineCheck {
 
     /** The directives and options that decide whether a sentinel can use the other servers. */
     private static final Set<String> LOGINS = Set.of(
-            "auth-user", "auth-pass", "sentinel-user", "sentinel-pass", "rename-command", "requirepass", "user", "tls-replication");
+            "auth-user",
+            "auth-pass",
+            "sentinel-user",
+            "sentinel-pass",
+            "rename-command",
+            "requirepass",
+            "user",
+            "tls-replication");
 
     private SentinelLineCheck() {}
 
@@ -30,7 +37,9 @@ final class SentinelLineCheck {
      */
     static void check(List<ConfigFile> files, ServerProfile profile, Set<String> explicit) {
         boolean sharesResolve = explicit.contains(RESOLVE)
-                || files.stream().anyMatch(file -> named(file, MONITOR).isEmpty() && !named(file, RESOLVE).isEmpty());
+                || files.stream()
+                        .anyMatch(file -> named(file, MONITOR).isEmpty()
+                                && !named(file, RESOLVE).isEmpty());
         for (ConfigFile file : files) {
             List<Directive> own = file.directives().stream()
                     .filter(directive -> directive.name().equals("sentinel"))
@@ -81,13 +90,15 @@ final class SentinelLineCheck {
 
     private static List<String> masters(ConfigFile file) {
         return named(file, MONITOR).stream()
-                .flatMap(directive -> directive.line().arguments().stream().skip(1).limit(1))
+                .flatMap(directive ->
+                        directive.line().arguments().stream().skip(1).limit(1))
                 .toList();
     }
 
     private static List<Directive> named(ConfigFile file, String option) {
         return file.directives().stream()
-                .filter(directive -> directive.name().equals("sentinel") && option(directive).equals(option))
+                .filter(directive ->
+                        directive.name().equals("sentinel") && option(directive).equals(option))
                 .toList();
     }
 

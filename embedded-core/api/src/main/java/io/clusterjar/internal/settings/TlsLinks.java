@@ -92,8 +92,7 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
                 || TlsConfigurer.CERTIFICATE_KEYS.stream().anyMatch(draft::sets);
     }
 
-    private static IllegalArgumentException lacks(
-            Directive cause, String effect, ServerFiles files, String method) {
+    private static IllegalArgumentException lacks(Directive cause, String effect, ServerFiles files, String method) {
         return new IllegalArgumentException(cause.masked() + ": " + effect + ", but " + files.name() + " lacks"
                 + " tls-replication yes, so Redis cannot connect. Add it"
                 + elsewhere(method + "(\"tls-replication\", \"yes\")" + (files.tlsOnly() == null ? " and tls()" : "")));

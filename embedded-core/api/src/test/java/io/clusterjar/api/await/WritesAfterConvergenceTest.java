@@ -156,7 +156,10 @@ class WritesAfterConvergenceTest {
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1).pause()),
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1).execute("DEBUG", "PAUSE-CRON", "1")),
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1)
-                        .execute("REPLICAOF", redis.node(2).host(), "" + redis.node(2).port())),
+                        .execute(
+                                "REPLICAOF",
+                                redis.node(2).host(),
+                                "" + redis.node(2).port())),
                 lasting("has 2 of the 3 replicas", redis -> redis.node(0)
                         .execute("CONFIG", "SET", "min-replicas-to-write", "3")),
                 lasting("node-1 has paused", redis -> redis.node(0).execute("CLIENT", "PAUSE", "600000", "WRITE")),

@@ -40,7 +40,12 @@ class FileDefaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 3600 1 300 100 60 10000", "appendonly yes, 3600 1 300 100 60 10000", "save 5 6, 5 6", "save \"\", ''"})
+    @CsvSource({
+        "'', 3600 1 300 100 60 10000",
+        "appendonly yes, 3600 1 300 100 60 10000",
+        "save 5 6, 5 6",
+        "save \"\", ''"
+    })
     void shouldHaveTheSavePointsOfRedisWhenAFileIsLoaded(String line, String expected) throws IOException {
         EmbeddedRedisBuilder builder = EmbeddedRedis.builder().configFile(write("redis.conf", line));
 

@@ -220,11 +220,17 @@ class FilesAsWrittenTest {
         files(on, on).startStepped(1).close();
         files(on, remote).password("hush").startStepped(1).close();
         files(on, remote).config("protected-mode", "no").startStepped(1).close();
-        files("hz 10", remote + on).sentinelConfig("requirepass", "hush").startStepped(1).close();
+        files("hz 10", remote + on)
+                .sentinelConfig("requirepass", "hush")
+                .startStepped(1)
+                .close();
 
         Path replica = write("replica.conf", "replicaof redis-master 6379;" + on);
         assertRefused(
-                EmbeddedRedis.builder().replicas(1).configFile(write("master.conf", on)).configFile(replica),
+                EmbeddedRedis.builder()
+                        .replicas(1)
+                        .configFile(write("master.conf", on))
+                        .configFile(replica),
                 "master.conf:1: protected-mode yes");
         EmbeddedRedis.builder()
                 .replicas(1)
@@ -238,7 +244,9 @@ class FilesAsWrittenTest {
     void shouldStartWithTheAdvisedOptionsWhenNodesWithBothPortsLackTlsReplication() throws IOException {
         assertRefused(files("tls-port 6380", SENTINEL_TLS), "config(\"tls-replication\", \"yes\") and tls()");
 
-        assertThatCode(files("tls-port 6380", SENTINEL_TLS).config("tls-replication", "yes").tls()::spec)
+        assertThatCode(files("tls-port 6380", SENTINEL_TLS)
+                        .config("tls-replication", "yes")
+                        .tls()::spec)
                 .doesNotThrowAnyException();
     }
 
@@ -259,8 +267,16 @@ class FilesAsWrittenTest {
         assertRefused(EmbeddedRedis.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
         assertRefused(EmbeddedCluster.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
         assertRefused(withoutFiles().aclFile(forReplicas), "replicas.acl", "SLAVEOF");
-        EmbeddedCluster.builder().replicas(0).aclFile(forClients).startStepped(1).close();
-        EmbeddedCluster.builder().replicas(1).aclFile(forReplicas).startStepped(1).close();
+        EmbeddedCluster.builder()
+                .replicas(0)
+                .aclFile(forClients)
+                .startStepped(1)
+                .close();
+        EmbeddedCluster.builder()
+                .replicas(1)
+                .aclFile(forReplicas)
+                .startStepped(1)
+                .close();
     }
 
     @Test
@@ -325,7 +341,9 @@ class FilesAsWrittenTest {
             redis.reset();
             assertReplicates(redis);
             assertThat(redis.nodes()).extracting(node -> parameter(node, "hz")).containsExactly("20", "10", "10");
-            assertThat(redis.nodes()).extracting(node -> parameter(node, "timeout")).containsOnly("7");
+            assertThat(redis.nodes())
+                    .extracting(node -> parameter(node, "timeout"))
+                    .containsOnly("7");
             assertThat(parameter(redis.node(0), "masterauth")).isEqualTo("");
         }
     }

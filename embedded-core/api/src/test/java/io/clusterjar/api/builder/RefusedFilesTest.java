@@ -1,10 +1,9 @@
 package io.clusterjar.api.builder;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedRedis;
@@ -29,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files whose fault is in lines that a deployment does not apply. Every secret contains "hush". */
 class RefusedFilesTest {
@@ -175,7 +175,10 @@ class RefusedFilesTest {
         Path options = write("b.conf", "sentinel resolve-hostnames yes;sentinel parallel-syncs m 2");
         Path closed = write("c.conf", "port 0");
 
-        assertThat(EmbeddedSentinel.builder().configFile(named).configFile(options).spec())
+        assertThat(EmbeddedSentinel.builder()
+                        .configFile(named)
+                        .configFile(options)
+                        .spec())
                 .isNotNull();
         assertThat(EmbeddedSentinel.builder()
                         .configFile(named)
@@ -198,7 +201,8 @@ class RefusedFilesTest {
         Path without = write("b.conf", monitor + "port 26380");
 
         for (List<Path> order : List.of(List.of(with, without), List.of(without, with))) {
-            assertThatThrownBy(EmbeddedSentinel.builder().configFile(order.get(0)).configFile(order.get(1))::spec)
+            assertThatThrownBy(
+                            EmbeddedSentinel.builder().configFile(order.get(0)).configFile(order.get(1))::spec)
                     .hasMessageContainingAll(with + ":2", without.toString())
                     .hasMessageNotContaining("hush");
         }

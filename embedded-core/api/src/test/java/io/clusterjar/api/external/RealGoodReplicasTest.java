@@ -112,7 +112,8 @@ class RealGoodReplicasTest {
         try (EmbeddedRedis redis = startProcesses()) {
             redis.node(0).execute("CONFIG", "SET", "min-replicas-to-write", "2");
 
-            assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(200)).converged())
+            assertThatThrownBy(
+                            () -> redis.await().atMost(Duration.ofMillis(200)).converged())
                     .hasMessageContainingAll("has 1 of the 2 replicas", "required 2");
         }
     }

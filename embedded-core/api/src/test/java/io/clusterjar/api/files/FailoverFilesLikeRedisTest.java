@@ -176,7 +176,9 @@ class FailoverFilesLikeRedisTest {
 
             old.crash();
             ClusterNode promoted = master.isNot(old);
-            assertThat(promoted.execute("SET", "cart", "pen", "GET")).as(row.name()).isEqualTo("book");
+            assertThat(promoted.execute("SET", "cart", "pen", "GET"))
+                    .as(row.name())
+                    .isEqualTo("book");
 
             old.restart();
             await.node(old).isReplicaOf(promoted);

@@ -36,7 +36,11 @@ import org.jspecify.annotations.Nullable;
  * @param culprits the marked lines, such as {@code redis.conf:2}; empty if the deployment must start
  * @param failure null if the failover works on real servers
  */
-record FileSet(String name, Map<String, List<String>> files, List<String> culprits, @Nullable Failure failure) {
+record FileSet(
+        String name,
+        Map<String, List<String>> files,
+        List<String> culprits,
+        @Nullable Failure failure) {
     static final String SECRET = "hush-";
     static final String MASTER_NAME = "shop";
     static final String SENTINEL_FILE = "sentinel.conf";

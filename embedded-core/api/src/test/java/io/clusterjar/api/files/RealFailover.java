@@ -160,9 +160,8 @@ final class RealFailover implements AutoCloseable {
         for (ServerProcess sentinel : sentinels) {
             Poll.until("the timeout is raised", () -> isOk(sentinel, request));
         }
-        Poll.until(
-                "no failover is in progress",
-                () -> sentinels.stream().allMatch(it -> view(it).contains(" flags master ")));
+        Poll.until("no failover is in progress", () -> sentinels.stream()
+                .allMatch(it -> view(it).contains(" flags master ")));
     }
 
     private boolean haveDiscoveredEachOther() {
@@ -209,13 +208,12 @@ final class RealFailover implements AutoCloseable {
                 return isReached[0];
             }
             if (!hasEvidence) {
-                hasEvidence = failure.evidence().matcher(state(Integer.MAX_VALUE)).find();
+                hasEvidence =
+                        failure.evidence().matcher(state(Integer.MAX_VALUE)).find();
                 lastWithoutEvidenceNs[0] = System.nanoTime();
                 return false;
             }
-            return step == Step.START
-                    ? hasExited()
-                    : System.nanoTime() - lastWithoutEvidenceNs[0] > patience.toNanos();
+            return step == Step.START ? hasExited() : System.nanoTime() - lastWithoutEvidenceNs[0] > patience.toNanos();
         });
         return isReached[0];
     }
@@ -236,7 +234,8 @@ final class RealFailover implements AutoCloseable {
             if (server.isAlive()) {
                 state.append(server.call("ACL LOG")).append('\n');
                 state.append(sentinels.contains(server) ? view(server) : server.call("INFO errorstats"));
-                state.append(row.isCluster() ? server.call("CLUSTER NODES") : "").append('\n');
+                state.append(row.isCluster() ? server.call("CLUSTER NODES") : "")
+                        .append('\n');
             }
         }
         return state.toString();

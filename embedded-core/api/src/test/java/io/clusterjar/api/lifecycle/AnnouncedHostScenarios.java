@@ -42,8 +42,8 @@ final class AnnouncedHostScenarios {
 
     private static final String NAME = "redis.test";
     private static final String FORWARDED = "forwarded.test";
-    static final String HOSTS_FILE =
-            "127.0.0.1 localhost " + FORWARDED + "\n" + HOST + " " + NAME + "\n127.0.1.1 " + BindScenarios.OWN_NAME + "\n";
+    static final String HOSTS_FILE = "127.0.0.1 localhost " + FORWARDED + "\n" + HOST + " " + NAME + "\n127.0.1.1 "
+            + BindScenarios.OWN_NAME + "\n";
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL = "0.0.0.0";

@@ -37,7 +37,11 @@ final class BindScenarios {
         all.put("loopback and IPv6 wildcard", () -> listens(LOOPBACK + " -::*", LOOPBACK, "::1", HOST_V6));
         all.put("announced loopback name", BindScenarios::loopbackName);
         all.put("default user with a password", () -> {
-            assertProtected(announcing(HOST).config("user", "default on >pw ~* &* +@all").config("masterauth", "pw"), false);
+            assertProtected(
+                    announcing(HOST)
+                            .config("user", "default on >pw ~* &* +@all")
+                            .config("masterauth", "pw"),
+                    false);
         });
         all.put("password of another user", () -> {
             Path acl = Files.write(
@@ -54,7 +58,8 @@ final class BindScenarios {
 
     private static void listens(String bind, String... expected) throws Throwable {
         assertThat(warningsOf(() -> {
-                    try (EmbeddedRedis redis = EmbeddedRedis.builder().config("bind", bind).start()) {
+                    try (EmbeddedRedis redis =
+                            EmbeddedRedis.builder().config("bind", bind).start()) {
                         assertThat(Stream.of(LOOPBACK, "127.0.0.2", "::1", HOST, HOST_V6))
                                 .filteredOn(host -> accepts(host, redis.port()))
                                 .containsExactly(expected);

@@ -152,7 +152,9 @@ public final class DeploymentLauncher {
 
     private static String firstLine(Exception e) {
         String message = e.getMessage();
-        return message == null ? e.toString() : FlagNames.in(message.lines().findFirst().orElse(message));
+        return message == null
+                ? e.toString()
+                : FlagNames.in(message.lines().findFirst().orElse(message));
     }
 
     private static final class PortInUseException extends CommandException {

@@ -77,45 +77,26 @@ public record ImportedFiles(
     public ImportedFiles withOverridden(List<String> more) {
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
-        return new ImportedFiles(
-                acl, username, password, all, origins, hasCertificate, masterTls, passed, operator);
+        return new ImportedFiles(acl, username, password, all, origins, hasCertificate, masterTls, passed, operator);
     }
 
     /** Returns a copy with another ACL file and other credentials. */
     public ImportedFiles withUsers(@Nullable String newAcl, String newUsername, @Nullable String newPassword) {
         return new ImportedFiles(
-                newAcl,
-                newUsername,
-                newPassword,
-                overridden,
-                origins,
-                hasCertificate,
-                masterTls,
-                passed,
-                operator);
+                newAcl, newUsername, newPassword, overridden, origins, hasCertificate, masterTls, passed, operator);
     }
 
     public ImportedFiles withOrigins(Origins newOrigins) {
         return new ImportedFiles(
-                acl,
-                username,
-                password,
-                overridden,
-                newOrigins,
-                hasCertificate,
-                masterTls,
-                passed,
-                operator);
+                acl, username, password, overridden, newOrigins, hasCertificate, masterTls, passed, operator);
     }
 
     public ImportedFiles withCertificate() {
-        return new ImportedFiles(
-                acl, username, password, overridden, origins, true, masterTls, passed, operator);
+        return new ImportedFiles(acl, username, password, overridden, origins, true, masterTls, passed, operator);
     }
 
     public ImportedFiles withMasterTls(TlsSettings.Outgoing files) {
-        return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, files, passed, operator);
+        return new ImportedFiles(acl, username, password, overridden, origins, hasCertificate, files, passed, operator);
     }
 
     /** Returns a copy with one more directive for a real server. */

@@ -1,13 +1,13 @@
 package io.clusterjar.engine.core;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

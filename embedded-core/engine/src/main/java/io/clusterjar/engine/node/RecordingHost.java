@@ -1,7 +1,5 @@
 package io.clusterjar.engine.node;
 
-import io.clusterjar.engine.slot.Slots;
-import java.util.stream.IntStream;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -13,9 +11,11 @@ import io.clusterjar.engine.recording.NodeRecorder;
 import io.clusterjar.engine.recording.ReplicationSource;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.Database;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Connects one incarnation of a node to its {@link NodeRecorder}. Confined to the node's thread. */
@@ -189,7 +189,8 @@ final class RecordingHost implements ReplicationSource {
         recorder.history().onSlotsReleased(released);
         if (state.myself().slots().isEmpty()
                 && IntStream.range(0, Slots.COUNT)
-                        .allMatch(slot -> recorder.isExported(slot) || (ownSlots.get(slot) ? released.get(slot) : isEmpty(slot)))) {
+                        .allMatch(slot -> recorder.isExported(slot)
+                                || (ownSlots.get(slot) ? released.get(slot) : isEmpty(slot)))) {
             recorder.addDrained();
         }
     }

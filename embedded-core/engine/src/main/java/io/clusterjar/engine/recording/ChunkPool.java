@@ -1,11 +1,11 @@
 package io.clusterjar.engine.recording;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.recording;
 
-import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.port.net.UndeliveredBytes;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import java.util.BitSet;

@@ -48,7 +48,8 @@ class ReconnectBackoffTest {
     @Test
     void shouldStartTheNodeTimeoutOnASiteWhenTheLinkCloses() {
         assertThat(timeUntilFlaggedMs(true, NodeFlag.PFAIL | NodeFlag.FAIL)).isBetween(2000L, 2200L);
-        assertThat(timeUntilFlaggedMs(true, NodeFlag.FAIL)).isLessThanOrEqualTo(timeUntilFlaggedMs(false, NodeFlag.FAIL));
+        assertThat(timeUntilFlaggedMs(true, NodeFlag.FAIL))
+                .isLessThanOrEqualTo(timeUntilFlaggedMs(false, NodeFlag.FAIL));
     }
 
     /** The counts are those of the real servers. */

@@ -87,8 +87,8 @@ public final class TcpConnection implements Poller.ChannelHandler {
     }
 
     /** Starts connecting, from the local address {@code from} if that is possible. */
-    public static TcpConnection connect(Poller poller, @Nullable InetAddress from, InetSocketAddress to, Handler handler)
-            throws IOException {
+    public static TcpConnection connect(
+            Poller poller, @Nullable InetAddress from, InetSocketAddress to, Handler handler) throws IOException {
         SocketChannel channel = SourceSockets.open(from, to);
         try {
             channel.configureBlocking(false);
