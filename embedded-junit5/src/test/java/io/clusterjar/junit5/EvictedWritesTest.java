@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the verdict on lost writes after the recording has overflowed. */
+@SuppressWarnings("try") // a fault only needs to be closed
 class EvictedWritesTest {
     private static final int OVERFLOW = 12_000;
     private static final String VALUE = "v".repeat(200);

@@ -1,10 +1,10 @@
 package io.clusterjar.frameworks;
 
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.config.ImportedFiles.Origins;
+import io.clusterjar.internal.deployment.Server;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,9 @@ public final class LoadedNames {
     /** Throws if a {@code sentinel.conf} is loaded, and the sentinels lack this user. */
     public static void requireSentinelUser(RedisDeployment deployment, @Nullable String name) {
         if (isNamed(name)
-                && deployment instanceof EmbeddedSentinel redis
-                && definesMasters(redis)
-                && !redis.sentinelUsername().equals(name)) {
-            Origins files = filesOf(redis.sentinel(0));
+                && definesMasters(deployment)
+                && !ofSentinels(deployment).username().equals(name)) {
+            Origins files = ofSentinels(deployment).origins();
             require("logs in to the sentinels as the user", name, usersIn(files), files.configFiles());
         }
     }
@@ -46,18 +45,17 @@ public final class LoadedNames {
     /** Throws if a {@code sentinel.conf} is loaded, and neither it nor the deployment has this master. */
     public static void requireMaster(RedisDeployment deployment, @Nullable String name) {
         if (isNamed(name)
-                && deployment instanceof EmbeddedSentinel redis
-                && definesMasters(redis)
-                && !redis.masterNames().contains(name)) {
-            Origins files = filesOf(redis.sentinel(0));
+                && definesMasters(deployment)
+                && !Handles.deployment(deployment).topology().masterNames().contains(name)) {
+            Origins files = ofSentinels(deployment).origins();
             require("asks the sentinels for the master", name, namesIn(files, MASTER), files.configFiles());
         }
     }
 
     /** Returns true if a loaded {@code sentinel.conf} monitors a master. */
     public static boolean definesMasters(RedisDeployment deployment) {
-        return deployment instanceof EmbeddedSentinel redis
-                && !namesIn(filesOf(redis.sentinel(0)), MASTER).isEmpty();
+        return !Handles.deployment(deployment).topology().sentinels().isEmpty()
+                && !namesIn(ofSentinels(deployment).origins(), MASTER).isEmpty();
     }
 
     /** Returns true if the deployment's own login would bypass the users of the files. */
@@ -78,13 +76,9 @@ public final class LoadedNames {
         return name != null && !name.isEmpty() && !name.contains("${");
     }
 
-    private static Origins filesOf(ServerNode server) {
-        return Handles.server(server)
-                .managedNode()
-                .definition()
-                .config()
-                .imported()
-                .origins();
+    private static ImportedFiles ofSentinels(RedisDeployment deployment) {
+        Server sentinel = Handles.deployment(deployment).topology().sentinels().get(0);
+        return sentinel.managedNode().definition().config().imported();
     }
 
     private static Set<String> usersIn(Origins files) {

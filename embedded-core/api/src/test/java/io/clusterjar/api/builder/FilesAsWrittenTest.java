@@ -217,27 +217,24 @@ class FilesAsWrittenTest {
 
         assertRefused(files(on, remote), "redis.conf:1: protected-mode yes", "sentinel.conf:3:", "password(..)");
         assertRefused(files("hz 10", remote + on), "sentinel.conf:4: protected-mode yes", "sentinelConfig(");
-        files(on, on).startStepped(1).close();
-        files(on, remote).password("hush").startStepped(1).close();
-        files(on, remote).config("protected-mode", "no").startStepped(1).close();
-        files("hz 10", remote + on)
-                .sentinelConfig("requirepass", "hush")
-                .startStepped(1)
-                .close();
+        starts(files(on, on));
+        starts(files(on, remote).password("hush"));
+        starts(files(on, remote).config("protected-mode", "no"));
+        starts(files("hz 10", remote + on).sentinelConfig("requirepass", "hush"));
 
         Path replica = write("replica.conf", "replicaof redis-master 6379;" + on);
-        assertRefused(
-                EmbeddedRedis.builder()
-                        .replicas(1)
-                        .configFile(write("master.conf", on))
-                        .configFile(replica),
-                "master.conf:1: protected-mode yes");
-        EmbeddedRedis.builder()
-                .replicas(1)
-                .configFile(write("master.conf", "hz 10"))
-                .configFile(replica)
-                .startStepped(1)
-                .close();
+        Path master = write("master.conf", on);
+        assertRefused(EmbeddedRedis.builder().replicas(1).configFile(master).configFile(replica), "master.conf:1:");
+        write("master.conf", "hz 10");
+        starts(EmbeddedRedis.builder().replicas(1).configFile(master).configFile(replica));
+    }
+
+    @Test
+    void shouldTakeAFileForAReplicaWhenAFileWithReplicaofIncludesIt() throws IOException {
+        write("replica.conf", LOGIN);
+        Path replica = write("command-line.conf", REPLICA + "include replica.conf");
+
+        assertRefused(files("requirepass hush", AUTH_PASS).configFile(replica), "After a failover", "masterauth");
     }
 
     @Test
@@ -251,14 +248,6 @@ class FilesAsWrittenTest {
     }
 
     @Test
-    void shouldTakeAFileForAReplicaWhenAFileWithReplicaofIncludesIt() throws IOException {
-        write("replica.conf", LOGIN);
-        Path replica = write("command-line.conf", REPLICA + "include replica.conf");
-
-        assertRefused(files("requirepass hush", AUTH_PASS).configFile(replica), "After a failover", "masterauth");
-    }
-
-    @Test
     void shouldRefuseAnAclFileAloneWhenNoneOfItsUsersSuffices() throws IOException {
         String app = "user default off;user app on >hush-app ~* &* +@all -@admin";
         Path forClients = write("clients.acl", app + ";user old off >hush-old +@all");
@@ -267,16 +256,8 @@ class FilesAsWrittenTest {
         assertRefused(EmbeddedRedis.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
         assertRefused(EmbeddedCluster.builder().replicas(1).aclFile(forClients), "clients.acl", "+psync");
         assertRefused(withoutFiles().aclFile(forReplicas), "replicas.acl", "SLAVEOF");
-        EmbeddedCluster.builder()
-                .replicas(0)
-                .aclFile(forClients)
-                .startStepped(1)
-                .close();
-        EmbeddedCluster.builder()
-                .replicas(1)
-                .aclFile(forReplicas)
-                .startStepped(1)
-                .close();
+        starts(EmbeddedCluster.builder().replicas(0).aclFile(forClients));
+        starts(EmbeddedCluster.builder().replicas(1).aclFile(forReplicas));
     }
 
     @Test
@@ -430,6 +411,10 @@ class FilesAsWrittenTest {
 
     private static Object parameter(ClusterNode node, String name) {
         return ((List<?>) node.execute("CONFIG", "GET", name)).get(1);
+    }
+
+    private static void starts(DeploymentBuilder<?> builder) {
+        assertThatCode(() -> builder.startStepped(1).close()).doesNotThrowAnyException();
     }
 
     private static void assertRefused(DeploymentBuilder<?> builder, String... texts) {

@@ -56,7 +56,8 @@ class DependentModulesArchitectureTest {
                             ".runtime.virtualnet",
                             ".spring")),
             "embedded-junit5",
-            EXTENSION_PACKAGES,
+            // It names EdgeRedis to recognise an application with its own server, but does not load it.
+            union(EXTENSION_PACKAGES, Set.of(".edge")),
             "embedded-spring",
             union(EXTENSION_PACKAGES, Set.of(".edge", ".edge.internal.options", ".internal.deployment")),
             "embedded-core/cli",
