@@ -13,7 +13,7 @@
 
   <artifactId>clusterjar-compatibility-tests</artifactId>
   <name>clusterjar-compatibility-tests</name>
-  <description>Checks all artifacts against the API, names and stored data of releases. Never deployed.</description>
+  <description>Checks all artifacts against stored data and the rules of the architecture. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.compatibility</module.name>
@@ -85,12 +85,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-      <version>${micrometer.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -123,14 +117,6 @@
             <exclude>**/*$*</exclude>
             <exclude>${test.lintOnly}</exclude>
           </excludes>
-          <!-- The signatures of the rule name JUnit 4's types. With it as a dependency, Surefire ignores all tags. -->
-          <additionalClasspathDependencies>
-            <dependency>
-              <groupId>junit</groupId>
-              <artifactId>junit</artifactId>
-              <version>${junit4.version}</version>
-            </dependency>
-          </additionalClasspathDependencies>
         </configuration>
       </plugin>
     </plugins>

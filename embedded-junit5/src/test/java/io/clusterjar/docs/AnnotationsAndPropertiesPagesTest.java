@@ -34,9 +34,9 @@ class AnnotationsAndPropertiesPagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "embedded-core/api/src/test/java/io/clusterjar/compatibility/ReleasedSettingsTest.java",
-                "embedded-junit5/src/test/java/io/clusterjar/junit5/ReleasedSettingsTest.java",
-                "embedded-spring/src/test/java/io/clusterjar/spring/ReleasedPropertiesTest.java",
+                "embedded-core/api/src/test/java/io/clusterjar/compatibility/SystemPropertiesTest.java",
+                "embedded-junit5/src/test/java/io/clusterjar/junit5/ConfigurationParametersTest.java",
+                "embedded-spring/src/test/java/io/clusterjar/spring/DeploymentPropertiesTest.java",
                 "embedded-spring/src/main/resources/META-INF/spring-configuration-metadata.json"
             })
     void shouldListEverySetting(String source) throws IOException {

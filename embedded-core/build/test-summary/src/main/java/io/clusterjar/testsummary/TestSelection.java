@@ -35,8 +35,7 @@ public final class TestSelection {
     private static final String MANUAL_TEST = "io/clusterjar/docs/ManualTest.java";
 
     /** The architecture and compatibility tests, which read the sources or classes of other modules. */
-    private static final Pattern GLOBAL_TESTS =
-            Pattern.compile("io/clusterjar/(architecture|compatibility)/.*|.*/Released\\w+\\.java");
+    private static final Pattern GLOBAL_TESTS = Pattern.compile("io/clusterjar/(architecture|compatibility)/.*");
 
     /** The projects in this directory are in the reactor only with the slow tests, so they are no dependants. */
     private static final String SAMPLES = "samples/";

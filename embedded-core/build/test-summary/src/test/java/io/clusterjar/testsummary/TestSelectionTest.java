@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestSelectionTest {
     private static final String MANUAL = "io/clusterjar/docs/ManualTest.java";
     private static final String LAYERS = "io/clusterjar/architecture/LayersTest.java";
-    private static final String RELEASED = "x/ReleasedOptionsTest.java";
+    private static final String STORED = "io/clusterjar/compatibility/StoredTest.java";
 
     @TempDir
     private Path root;
@@ -41,7 +41,7 @@ class TestSelectionTest {
         module("checks", "");
         write("checks/src/test/java/" + MANUAL, "");
         write("checks/src/test/java/" + LAYERS, "");
-        write("app/src/test/java/" + RELEASED, "");
+        write("app/src/test/java/" + STORED, "");
         write("tool/src/test/java/x/PageTest.java", "read(\"reference/options.md\")");
     }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/** Checks that the released command line of the server jar keeps working. */
-class ReleasedCommandLineTest {
+/** The options and arguments of the server jar. */
+class CommandLineTest {
     private static final String READY = "Ready to accept connections";
 
     @TempDir

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The released system properties and environment variables keep their names and their effect. */
-class ReleasedSettingsTest {
+/** Each system property and environment variable has its documented effect. */
+class SystemPropertiesTest {
     private EmbeddedRedis external;
 
     @TempDir

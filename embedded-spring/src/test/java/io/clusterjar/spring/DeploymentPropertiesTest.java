@@ -19,8 +19,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** The released Spring properties and meters keep their names, their defaults and their effect. */
-class ReleasedPropertiesTest {
+/** The Spring properties of a deployment have their documented defaults and effects. */
+class DeploymentPropertiesTest {
     @Test
     void shouldStartOneNodeWhenMastersIsNotSet(@TempDir Path directory) throws IOException {
         int port = FreePorts.next();

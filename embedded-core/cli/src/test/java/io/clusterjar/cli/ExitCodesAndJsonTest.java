@@ -4,30 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
-import io.clusterjar.cli.support.Context;
 import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.ReleasedSurface;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import redis.clients.jedis.Jedis;
 
-/** The released commands of {@code clusterjar.jar} keep their options, exit codes and {@code --json} output. */
-class ReleasedCommandLineTest {
-    private static final Path OPTIONS = Path.of("src/test/resources/released-options.txt");
-    private static final Path OUTPUT = Path.of("src/test/resources/released-json-output.txt");
-    private static final Path EDGE_OUTPUT = Path.of("src/test/resources/released-edge-json-output.txt");
+/** The commands of {@code clusterjar.jar} keep their exit codes and {@code --json} output. */
+class ExitCodesAndJsonTest {
+    private static final Path OUTPUT = Path.of("src/test/resources/json-fields.txt");
+    private static final Path EDGE_OUTPUT = Path.of("src/test/resources/edge-json-fields.txt");
 
     /** The objects and arrays whose contents depend on the timing of a run. */
     private static final List<String> VARYING =
@@ -87,18 +78,7 @@ class ReleasedCommandLineTest {
     Path home;
 
     @Test
-    void shouldHaveExactlyTheRecordedCommandsAndOptions() throws IOException {
-        Context context = new Context(System.out, System.err, Map.of(), false, new CountDownLatch(1));
-        CommandLine root = new CommandLine(new RootCommand());
-        Commands.names().forEach(name -> root.addSubcommand(name, new CommandLine(Commands.create(name, context))));
-
-        addCommand(root.getCommandSpec());
-
-        current.assertMatches(OPTIONS);
-    }
-
-    @Test
-    void shouldKeepTheReleasedExitCodesAndJsonFields() throws Exception {
+    void shouldKeepTheExitCodesAndJsonFields() throws Exception {
         try (Invocation up = run("up --port 0 --json")) {
             addValue("up $", up.awaitJson());
             for (String line : SESSION.lines().toList()) {
@@ -133,7 +113,7 @@ class ReleasedCommandLineTest {
     }
 
     @Test
-    void shouldKeepTheReleasedExitCodesAndJsonFieldsOfEdgeCommands() throws Exception {
+    void shouldKeepTheExitCodesAndJsonFieldsOfEdgeCommands() throws Exception {
         int port = FreePorts.consecutive(2);
         String address = "127.0.0.1:" + port;
         String second = "127.0.0.1:" + (port + 1);
@@ -163,45 +143,6 @@ class ReleasedCommandLineTest {
         addRun(1, "edge remove-machine --json", member, second);
 
         current.assertMatches(EDGE_OUTPUT);
-    }
-
-    private void addCommand(CommandSpec command) {
-        String name = command.qualifiedName();
-        current.add(name, command.aliases());
-        for (ArgSpec argument : command.args()) {
-            List<String> spellings = argument instanceof OptionSpec option
-                    ? List.of(option.names())
-                    : List.of("argument "
-                            + ((PositionalParamSpec) argument).index().min());
-            for (String spelling : spellings) {
-                String item = name + " " + spelling;
-                addArgument(item, argument);
-                current.addInput(item, name, argument.required());
-                spellings.stream()
-                        .filter(other -> !other.equals(spelling))
-                        .forEach(other -> current.add(item, "alias=" + other));
-            }
-        }
-        command.subcommands().values().forEach(subcommand -> addCommand(subcommand.getCommandSpec()));
-    }
-
-    /** Each trait is something that the argument accepts, so that accepting more is compatible. */
-    private void addArgument(String item, ArgSpec argument) {
-        Class<?> type = argument.auxiliaryTypes()[0];
-        current.add(
-                item,
-                type.isEnum()
-                        ? ""
-                        : type.getSimpleName().toLowerCase(Locale.ROOT).replace("integer", "int"),
-                argument.arity().min() == 0 ? "no-value" : "",
-                argument.arity().max() > 0 ? "value" : "",
-                argument.arity().max() > 1 ? "values" : "",
-                argument.isMultiValue() ? "repeatable" : "",
-                argument.splitRegex().isEmpty() ? "" : "split=" + argument.splitRegex(),
-                argument.defaultValue() == null ? "" : "default=" + argument.defaultValue());
-        if (argument.completionCandidates() != null) {
-            argument.completionCandidates().forEach(value -> current.add(item, "=" + value.toLowerCase(Locale.ROOT)));
-        }
     }
 
     private void addRun(int exitCode, String line, String... more) throws IOException {

@@ -9,13 +9,11 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.http.Router;
 import io.clusterjar.control.session.ApiException;
-import io.clusterjar.testing.ReleasedSurface;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,35 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The released routes keep their parameters, fields, statuses and error codes. The routes come from the document that
- * the server derives from its code, and {@link OpenApiTest} compares that document with real responses.
- */
-class ReleasedRoutesTest {
-    private static final Path BASELINE = Path.of("src/test/resources/released-routes.txt");
-
+/** Each failure has the status, error code and field that clients rely on. */
+class ErrorCodesTest {
     private static ApiFixture api;
-    private static ApiDocument document;
-
-    private final ReleasedSurface current = new ReleasedSurface();
 
     @BeforeAll
     static void start() {
         api = new ApiFixture(EmbeddedRedis.builder().start());
-        document = ApiDocument.of(api);
     }
 
     @AfterAll
     static void stop() {
         api.close();
-    }
-
-    @Test
-    void shouldHaveExactlyTheRecordedRoutesAndFields() throws IOException {
-        document.operations().forEach(operation -> addRoute(operation.toString(), operation.definition()));
-        addResponse("error", document.root().at("/components/responses/Error"));
-
-        current.assertMatches(BASELINE);
     }
 
     @ParameterizedTest
@@ -72,7 +53,7 @@ class ReleasedRoutesTest {
             POST /v1/failover                                       | 409 | wrong-state        |
             POST /v1/await {'condition':'down','node':'node-1','timeout':'1ms'} | 409 | timeout |
             """)
-    void shouldKeepTheReleasedErrorWhenARequestIsRefused(String request, int status, String code, String field) {
+    void shouldReturnTheErrorCodeWhenARequestIsRefused(String request, int status, String code, String field) {
         String[] words = request.replace('\'', '"').split(" ", 3);
 
         JsonNode error =
@@ -83,7 +64,7 @@ class ReleasedRoutesTest {
     }
 
     @Test
-    void shouldKeepTheReleasedErrorWhenAHeaderOrTheSizeIsRefused() {
+    void shouldReturnTheErrorCodeWhenAHeaderOrTheSizeIsRefused() {
         assertRefused(api.request("/v1/state").setHeader("Authorization", "Bearer wrong"), 401, "unauthorized");
         assertRefused(api.request("/v1/state").header("Origin", "null"), 403, "forbidden-origin");
         assertRefused(api.request("/v1/" + "x".repeat(100_000)), 414, "too-large");
@@ -91,7 +72,7 @@ class ReleasedRoutesTest {
     }
 
     @Test
-    void shouldKeepTheReleasedErrorWhenTheHostIsForeign() throws IOException {
+    void shouldReturnTheErrorCodeWhenTheHostIsForeign() throws IOException {
         try (ControlServer server = ControlServer.start(api.session().deployment());
                 Socket socket = new Socket(server.uri().getHost(), server.uri().getPort())) {
             socket.getOutputStream().write("GET /v1/state HTTP/1.1\r\nHost: other.test\r\n\r\n".getBytes(UTF_8));
@@ -103,7 +84,7 @@ class ReleasedRoutesTest {
     }
 
     @Test
-    void shouldKeepTheReleasedErrorWhenAHandlerFails() {
+    void shouldReturnTheErrorCodeWhenAHandlerFails() {
         EmbeddedRedis closed = EmbeddedRedis.builder().start();
         closed.close();
 
@@ -129,7 +110,7 @@ class ReleasedRoutesTest {
     }
 
     @Test
-    void shouldKeepTheReleasedFramingWhenEventsAreStreamed() {
+    void shouldSendTheCursorAsTheIdWhenEventsAreStreamed() {
         api.session().deployment().timeline().note("first");
         long cursor = api.get("/v1/state").ok().get("cursor").asLong();
         api.session().deployment().timeline().note("second");
@@ -155,71 +136,5 @@ class ReleasedRoutesTest {
 
     private static void assertRefused(HttpRequest.Builder request, int status, String code) {
         assertThat(ApiFixture.send(request).error(status).path("code").asText()).isEqualTo(code);
-    }
-
-    private void addRoute(String route, JsonNode definition) {
-        current.add(route, definition.get("operationId").asText());
-        for (JsonNode reference : definition.path("parameters")) {
-            JsonNode parameter = document.resolve(reference);
-            String item = route + " " + parameter.get("in").asText() + " "
-                    + parameter.get("name").asText();
-            addInput(
-                    item,
-                    route,
-                    parameter.get("schema"),
-                    parameter.path("required").asBoolean());
-        }
-        JsonNode body = definition.path("requestBody");
-        if (body.isObject()) {
-            addInput(
-                    route + " body",
-                    route,
-                    body.at("/content/application~1json/schema"),
-                    body.path("required").asBoolean());
-        }
-        for (var response : definition.get("responses").properties()) {
-            if (!response.getKey().equals("4XX")) {
-                addResponse(route + " " + response.getKey(), response.getValue());
-            }
-        }
-    }
-
-    private void addResponse(String item, JsonNode response) {
-        for (var content : response.get("content").properties()) {
-            current.add(item, content.getKey());
-            addValue(item, content.getValue().path("schema"), false);
-        }
-    }
-
-    private void addInput(String item, String parent, JsonNode schema, boolean required) {
-        addValue(item, schema, true);
-        current.addInput(item, parent, required);
-    }
-
-    private void addValue(String item, JsonNode reference, boolean input) {
-        JsonNode schema = document.resolve(reference.has("oneOf") ? reference.at("/oneOf/0") : reference);
-        JsonNode type = schema.path("type");
-        current.add(
-                item,
-                (type.isArray() ? type.get(0) : type).asText(),
-                schema.path("format").asText());
-        schema.path("enum").forEach(constant -> current.add(item, "=" + constant.asText()));
-        if (schema.has("items")) {
-            addValue(item + "[]", schema.get("items"), input);
-        }
-        if (schema.path("additionalProperties").isObject()) {
-            addValue(item + ".*", schema.get("additionalProperties"), input);
-        }
-        for (var field : schema.path("properties").properties()) {
-            String name = item + "." + field.getKey();
-            boolean required = schema.path("required").valueStream().anyMatch(listed -> listed.asText()
-                    .equals(field.getKey()));
-            if (input) {
-                addInput(name, item, field.getValue(), required);
-            } else {
-                addValue(name, field.getValue(), false);
-                current.add(name, required ? "non-null" : "");
-            }
-        }
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** The released configuration parameters and environment variables of {@link SimulatedCluster} keep their effect. */
-class ReleasedSettingsTest {
+/** The configuration parameters and environment variables of {@link SimulatedCluster} have their effect. */
+class ConfigurationParametersTest {
     private static final String SHRUNK = "from 2 faults to those below";
 
     static class CrashCase {
@@ -41,7 +41,7 @@ class ReleasedSettingsTest {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                ReleasedSettingsTest.class.getName());
+                ConfigurationParametersTest.class.getName());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         builder.environment().put("CLUSTERJAR_REPLAY", lineOfSeed17());
         builder.environment().put("CLUSTERJAR_SHRINK", "true");
