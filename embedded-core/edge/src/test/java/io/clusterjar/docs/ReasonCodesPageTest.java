@@ -236,7 +236,7 @@ class ReasonCodesPageTest {
                                 + " has space for a snapshot. Begin with the master's machine.");
             case UNKNOWN ->
                 row(
-                        "Only in `status`: the machine runs a release without codes, or the server reports no health",
+                        "Only in `status`: the server reports no health",
                         "See its `state`",
                         "Read the reason's text.");
         };

@@ -11,7 +11,6 @@ import io.clusterjar.edge.TlsDirectory;
 import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RedisCli;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,6 @@ final class NetworkedSite implements AutoCloseable {
     final Queue<String> log = new ConcurrentLinkedQueue<>();
 
     /** A jar that precedes the class path, or an empty string. */
-    String library = "";
 
     private final Path scratch;
     private final Namespace client;
@@ -214,10 +212,6 @@ final class NetworkedSite implements AutoCloseable {
                     peers,
                     expand(announced),
                     tls == null ? "" : tls.path().toString());
-            if (!library.isEmpty()) {
-                int classPath = command.indexOf("-cp") + 1;
-                command.set(classPath, library + File.pathSeparator + command.get(classPath));
-            }
             log.add("--- start of m" + number);
             Process started = namespace.command(command).start();
             jvm = started;

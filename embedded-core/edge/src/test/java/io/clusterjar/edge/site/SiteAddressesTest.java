@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Timeout(300)
 class SiteAddressesTest {
-    private static final String RELEASED_JAR = "clusterjar.test.releasedJar";
     /** One key of each shard. */
     private static final List<String> KEYS = List.of("a", "b", "c");
 
@@ -124,29 +122,6 @@ class SiteAddressesTest {
                 machine.start();
                 awaitCleanSite();
             }
-        });
-    }
-
-    /** Needs the {@code clusterjar.jar} of a release that lists its own nodes at loopback after a restart. */
-    @Test
-    @EnabledIfSystemProperty(named = RELEASED_JAR, matches = ".+")
-    void shouldRepairTheAddressesOfAnEarlierReleaseInARollingUpgrade() throws Throwable {
-        site.build(Network.IPV4, false);
-        site.library = System.getProperty(RELEASED_JAR);
-        run(() -> {
-            startAll();
-            awaitCleanSite();
-            killAll();
-            startAll();
-            site.library = "";
-            for (Machine machine : machines) {
-                Poll.until("all are ready", () -> machines.stream().allMatch(each -> each.health.startsWith("ready")));
-                machine.terminate();
-                machine.removeFromLog("WRONG_DIRECTORY"); // only the earlier release may report it
-                machine.start();
-            }
-            awaitCleanSite();
-            failOver(machines.get(1));
         });
     }
 

@@ -6,7 +6,6 @@ import static io.clusterjar.edge.site.WritingApplication.PORT;
 import static io.clusterjar.edge.site.WritingApplication.REPLICATED;
 import static io.clusterjar.testing.OptionalProgram.IP;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.testing.Namespace;
@@ -25,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,7 +141,7 @@ class ThreeJvmsTest {
         });
     }
 
-    /** Needs the {@code clusterjar.jar} of an earlier release. With two replicas, the writes are confirmed. */
+    /** Needs the {@code clusterjar.jar} of the previous release. With two replicas, the writes are confirmed. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     @Timeout(480)
@@ -151,7 +149,6 @@ class ThreeJvmsTest {
     void shouldKeepWritesWhenARollingRestartUpgradesTheLibrary(int replicaCount) throws Throwable {
         setReplicas(replicaCount);
         library = System.getProperty(RELEASED_JAR);
-        assumeTrue(replicas == 1 || canConfirm(library), "that release has no waitingForMajority()");
         runSite(() -> {
             library = "";
             restartEachMachine();
@@ -226,13 +223,6 @@ class ThreeJvmsTest {
                 .tryRun(List.of("curl", "--silent", "--include", "--noproxy", "*", "--max-time", "5", url), "")
                 .output();
         return lastView;
-    }
-
-    private static boolean canConfirm(String jar) throws IOException {
-        try (JarFile classes = new JarFile(jar)) {
-            return classes.getEntry("io/clusterjar/engine/site/confirmation/Confirmations.class") != null
-                    || classes.getEntry("io/clusterjar/engine/site/Confirmations.class") != null; // earlier builds
-        }
     }
 
     private void runLettuce(String verdict, Executable faults) throws Throwable {

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * An edge application with two writers, of which one waits for a second copy. Each increments new keys, and prints
  * {@code ack KEY} or {@code error KEY TEXT}. The arguments are a key prefix, the directory, the address, the number of
- * replicas and the peers. With one replica, it uses only the API of the first release.
+ * replicas and the peers.
  */
 public final class WritingApplication {
     static final String PASSWORD = "site-secret";

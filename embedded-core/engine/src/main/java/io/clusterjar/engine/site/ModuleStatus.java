@@ -4,7 +4,6 @@ import io.clusterjar.engine.config.ServerConfig;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** The field with its modules that a node appends to its status for the drivers, after the slots. */
 public final class ModuleStatus {
@@ -17,11 +16,11 @@ public final class ModuleStatus {
         return config.hasModules() ? PREFIX + String.join(",", config.modules().ids()) : PREFIX;
     }
 
-    /** Returns the sorted IDs of the modules, or null for a node of a release that does not report them. */
-    public static @Nullable Set<String> parse(String status) {
+    /** Returns the sorted IDs of the modules, or throws an {@link IllegalArgumentException}. */
+    public static Set<String> parse(String status) {
         int start = status.indexOf(PREFIX);
         if (start < 0) {
-            return null;
+            throw new IllegalArgumentException("the status lacks the field" + PREFIX);
         }
         String field = status.substring(start + PREFIX.length()).split(" ", 2)[0];
         return field.isEmpty() ? Set.of() : new TreeSet<>(List.of(field.split(",", -1)));

@@ -134,7 +134,7 @@ final class AllShards {
         return layout;
     }
 
-    /** Adds the slots of a master to {@code served}. A real server or an earlier version is taken as gossip has it. */
+    /** Adds the slots of a master to {@code served}. Those of a real server are taken from gossip. */
     private String readState(Target master, ClusterNodesEntry owner, SlotSet served) throws IOException {
         SlotSet slots = SlotSet.of(owner.slots().toArray(SlotSpan[]::new));
         String state = owner.id() + " " + owner.epoch();

@@ -106,7 +106,7 @@ record Call(byte[][] command, byte[][] request, int slot, boolean mayWrite, bool
                 && reply.isError()
                 && reply.text().matches("(?s)ERR unknown command ." + EventKeys.COMMAND + ".*")) {
             throw new ClusterjarException("The master " + master + " has no outbox, so " + nameOf(command)
-                    + " has changed nothing. Every machine needs outbox(..), and this version of clusterjar");
+                    + " has changed nothing. Every machine needs outbox(..)");
         }
     }
 

@@ -99,7 +99,7 @@ public record CallOptions(
 
     private static String reason(String error) {
         return error.startsWith(SiteRequest.UNSUPPORTED)
-                ? "its master is a real server or an earlier version of clusterjar"
+                ? "its master is a real server"
                 : error.substring(error.indexOf(' ') + 1);
     }
 

@@ -65,7 +65,7 @@ final class AddressProblems {
             if (target != null) {
                 return excuse(ReasonCode.MISCONFIGURED.because(node.name() + " redirects clients to "
                         + target.toBracketedString() + ", which they cannot reach from other hosts. Correct"
-                        + " cluster-announce-ip and cluster-announce-hostname, and upgrade all machines"));
+                        + " cluster-announce-ip and cluster-announce-hostname"));
             }
         }
         return null;

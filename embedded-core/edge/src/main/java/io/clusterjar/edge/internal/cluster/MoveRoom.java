@@ -5,7 +5,6 @@ import io.clusterjar.engine.site.slots.SlotWeight;
 import io.clusterjar.engine.slot.SlotSet;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Checks that machines have the heap for a large slot, before it moves. The source keeps the keys until the target's
@@ -20,7 +19,6 @@ final class MoveRoom {
     private static final int SLOTS_PER_REQUEST = 512;
 
     private static final long MB = 1 << 20;
-    private static final SlotWeight UNKNOWN = new SlotWeight(Long.MAX_VALUE, 0, -1, 0, 0);
 
     /** A slot cannot move. Nothing has changed. */
     static final class NoRoomException extends IOException {
@@ -85,6 +83,6 @@ final class MoveRoom {
     }
 
     private SlotWeight weigh(NodeReport node, SlotSet slots) throws IOException {
-        return Objects.requireNonNullElse(new ShardMaster(access, node).weigh(slots), UNKNOWN);
+        return new ShardMaster(access, node).weigh(slots);
     }
 }

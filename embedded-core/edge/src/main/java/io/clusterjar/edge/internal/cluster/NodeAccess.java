@@ -26,7 +26,7 @@ interface NodeAccess extends AutoCloseable {
     /** Sends the command of a step, which a site may refuse to other clients, and throws for an error reply. */
     default void perform(Step step) throws IOException {
         Address node = step.node().address();
-        call(node, REPLY_TIMEOUT, utf8(AdminGuard.DRIVE)); // an older node rejects this request, and does not need it
+        call(node, REPLY_TIMEOUT, utf8(AdminGuard.DRIVE)); // a real server rejects this request, and does not need it
         require(node, step.command().toArray(String[]::new));
     }
 

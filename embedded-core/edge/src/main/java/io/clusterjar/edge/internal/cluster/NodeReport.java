@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param view the lines of {@code CLUSTER NODES}
  * @param linkUp true for a replica that is in sync with its master
  * @param offset the replication offset, which is 0 after a restart
- * @param status null for a node of a version that keeps no history
- * @param modules null for a node of a version that does not report them
+ * @param status null for a real server, which keeps no position
+ * @param modules empty for a node without a status
  * @param damagedIn the directory of a node that has a {@code DamageMarker}, or null
  */
 record NodeReport(
@@ -34,7 +34,7 @@ record NodeReport(
         @Nullable CopyStatus status,
         SlotStatus slots,
         Set<StatusFlag> flags,
-        @Nullable Set<String> modules,
+        Set<String> modules,
         @Nullable String damagedIn) {
     /** The difference up to which two clocks count as equal. It includes the time between two reports. */
     static final long CLOCK_TOLERANCE_MS = 60_000;
@@ -46,7 +46,7 @@ record NodeReport(
             long offset,
             long keys,
             @Nullable CopyStatus status) {
-        this(address, view, linkUp, offset, keys, status, SlotStatus.parse(""), Set.of(), null, null);
+        this(address, view, linkUp, offset, keys, status, SlotStatus.parse(""), Set.of(), Set.of(), null);
     }
 
     /** Parses the reply of {@code node} to {@code CLUSTER NODES}, with addresses that compare with those of peers. */

@@ -276,11 +276,11 @@ final class Observer {
                 status.isEmpty() ? null : CopyStatus.parse(status),
                 SlotStatus.parse(status),
                 StatusFlag.parse(status),
-                ModuleStatus.parse(status),
+                status.isEmpty() ? Set.of() : ModuleStatus.parse(status),
                 DamageMarker.parse(status));
     }
 
-    /** Returns an empty string for a node of a version that keeps no history. */
+    /** Returns an empty string for a real server, which keeps no position. */
     private String status(Address node) throws IOException {
         Reply reply = access.call(
                 node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(SiteRequest.STATUS.command(SlotStatus.ARGUMENT)));

@@ -122,8 +122,7 @@ final class Recovery {
      *
      * <p>The shard's election cannot make this choice. It orders copies by their positions, and a replica without one
      * cannot be a candidate. These replicas have no position in the shard's history, but may have its only data: they
-     * have followed a real server, or an earlier version that keeps no position. A replica that still runs such a
-     * version takes no part in the election at all.
+     * have followed a real server, or were stored by a release that kept no position.
      */
     private static @Nullable NodeReport mostComplete(List<NodeReport> replicas) {
         boolean haveOffsets = replicas.stream().allMatch(node -> node.keys() == 0 || node.offset() > 1);

@@ -289,7 +289,7 @@ final class Resizer {
     private @Nullable Reason unavailableMaster(Observation seen) throws IOException {
         for (NodeReport node : seen.reports()) {
             if (node.status() == null) {
-                throw new IOException(node.address() + " runs an older version of clusterjar. Upgrade it first");
+                throw new IOException(node.address() + " is not a node of an edge machine");
             }
         }
         for (ClusterNodesEntry owner : seen.owners()) {

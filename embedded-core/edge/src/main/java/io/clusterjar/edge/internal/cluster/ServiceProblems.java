@@ -121,7 +121,7 @@ final class ServiceProblems {
         NodeReport first = null;
         for (NodeReport node : seen.reports()) {
             Set<String> modules = node.modules();
-            if (modules == null) {
+            if (node.status() == null) {
                 continue;
             }
             if (first == null) {

@@ -76,18 +76,8 @@ final class ShardMaster {
                 ask(SlotRequest.MEASURE, SlotRecord.format(wanted)).text());
     }
 
-    /** Returns the weight of some slots, or null if the node has an earlier version. */
-    @Nullable
     SlotWeight weigh(SlotSet slots) throws IOException {
-        try {
-            return SlotWeight.parse(
-                    ask(SlotRequest.WEIGH, SlotRecord.format(slots)).text());
-        } catch (SocketConnection.ErrorReplyException e) {
-            if (e.hasCode("ERR")) {
-                return null;
-            }
-            throw e;
-        }
+        return SlotWeight.parse(ask(SlotRequest.WEIGH, SlotRecord.format(slots)).text());
     }
 
     /** Sends a request that replies with the record. */

@@ -290,8 +290,7 @@ final class SlotTransfer {
             this.id = id;
             this.source = source;
             this.target = target;
-            boolean inParts = !id.isEmpty() && target.weigh(new SlotSet()) != null;
-            readToken = source.ask(SlotRequest.EXPORT, id, inParts).text();
+            readToken = source.ask(SlotRequest.EXPORT, id, !id.isEmpty()).text();
             writeToken = target.ask(SlotRequest.IMPORT, id).text();
         }
 

@@ -57,7 +57,7 @@ final class TwinSearch {
         }
     }
 
-    /** Asks one node. One of an older version needs no admission. */
+    /** Asks one node. A real server needs no admission. */
     static Presence read(NodeAccess access, Address node) throws IOException {
         Reply reply = access.call(node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(Presence.REQUEST));
         if (reply.isError() && reply.text().startsWith(SiteRequest.UNSUPPORTED)) {

@@ -3,7 +3,6 @@ package io.clusterjar.edge.internal.monitor;
 import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,15 +121,15 @@ public record MachineStatus(
         }
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("it has no node");
+        } else if (codes.size() != reasons.size()) {
+            throw new IllegalArgumentException("it has " + codes.size() + " codes for " + reasons.size() + " reasons");
         }
         return new MachineStatus(
                 text(machine, "machine"),
                 Boolean.parseBoolean(text(machine, "live")),
                 Boolean.parseBoolean(text(machine, "ready")),
                 List.copyOf(reasons),
-                codes.size() == reasons.size()
-                        ? List.copyOf(codes)
-                        : Collections.nCopies(reasons.size(), ReasonCode.UNKNOWN.name()),
+                List.copyOf(codes),
                 number(machine, "outbox-events"),
                 List.copyOf(peers),
                 nodes.stream().map(Node::of).toList());

@@ -64,7 +64,7 @@ public enum ReasonCode {
     PEER_FAILING,
     /** A shard has a master, but too few current copies to confirm a write. Repair its replicas or their links. */
     WRITES_UNCONFIRMED,
-    /** The source of a reason has given no code. A machine never reports it. */
+    /** The server has reported no health. A machine never reports it. */
     UNKNOWN;
 
     /** Returns the names of the codes that a machine can report. */

@@ -81,7 +81,7 @@ public final class RemoteMachine {
 
     static String explain(Reply error) {
         return error.text().startsWith(SiteRequest.UNSUPPORTED)
-                ? "the server is not an edge machine, or runs an earlier version"
+                ? "the server is not an edge machine"
                 : error.readableText().replaceFirst("^ERR ", "");
     }
 }

@@ -132,7 +132,7 @@ public final class LiveRestore {
         }
     }
 
-    /** Fails if a session has ended or a master has an earlier version. {@link #undo} then opens new sessions. */
+    /** Fails if a session has ended. {@link #undo} then opens new sessions. */
     private void undoWhileHolding(Masters masters, TransferException cause) {
         interrupted |= Thread.interrupted();
         try {
@@ -240,7 +240,7 @@ public final class LiveRestore {
 
     /** Asks each machine for the space of the whole site, because one key can make up most of it. */
     private void reserve(Masters masters, long bytes) {
-        masters.all().forEach(master -> requests.sendIfKnown(master.address(), TransferRequest.RESERVE.command(bytes)));
+        masters.all().forEach(master -> requests.send(master.address(), TransferRequest.RESERVE.command(bytes)));
     }
 
     /** Replaces the data of held masters. Without a source, it leaves them empty. */

@@ -165,8 +165,8 @@ final class Masters {
     /** Returns the size of each master's volume, or 0 where it is unknown. Needs the sessions. */
     List<Long> volumeSizes() {
         return all.stream()
-                .map(master -> requests.sendIfKnown(master.address(), TransferRequest.VOLUME.command()))
-                .map(reply -> reply != null && reply.value() instanceof RespValue.Int size ? size.value() : 0L)
+                .map(master -> requests.send(master.address(), TransferRequest.VOLUME.command()))
+                .map(reply -> reply.value() instanceof RespValue.Int size ? size.value() : 0L)
                 .toList();
     }
 
@@ -176,10 +176,8 @@ final class Masters {
                 .filter(node -> !node.isMaster() && !isAbsent(node))
                 .map(ClusterNodesEntry::address);
         return Stream.concat(all.stream().map(Master::address), replicas)
-                .map(node -> requests.sendIfKnown(node, TransferRequest.FREE.command()))
-                .map(reply -> reply != null && reply.value() instanceof RespValue.Int free
-                        ? free.value()
-                        : Volume.UNKNOWN_FREE_BYTES)
+                .map(node -> requests.send(node, TransferRequest.FREE.command()))
+                .map(reply -> reply.value() instanceof RespValue.Int free ? free.value() : Volume.UNKNOWN_FREE_BYTES)
                 .toList();
     }
 

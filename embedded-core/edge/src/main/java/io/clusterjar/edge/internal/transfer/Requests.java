@@ -15,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of one transfer, keeps its sessions alive, and repeats its attempts. Every failure is a {@link
@@ -145,13 +144,6 @@ final class Requests {
         return require(node, reply);
     }
 
-    /** Returns null if the node has an earlier version, which lacks the request. */
-    @Nullable
-    Reply sendIfKnown(Address node, byte[]... command) {
-        Reply reply = call(node, REPLY_TIMEOUT, command);
-        return isError(reply, "ERR syntax error") ? null : require(node, reply);
-    }
-
     private static boolean isError(Reply reply, String prefix) {
         return reply.isError() && reply.text().startsWith(prefix);
     }
@@ -182,7 +174,7 @@ final class Requests {
         if (!reply.isError()) {
             return reply;
         } else if (reply.text().startsWith(SiteRequest.UNSUPPORTED)) {
-            throw TransferException.permanent(describe(node, "it is not a node of an edge machine of this version"));
+            throw TransferException.permanent(describe(node, "it is not a node of an edge machine"));
         }
         TransferException.Kind kind = reply.isError(TransferRequest.OCCUPIED)
                 ? TransferException.Kind.OCCUPIED

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.site.ModuleStatus;
 import java.util.List;
@@ -35,10 +36,10 @@ class ModuleDifferenceTest {
     }
 
     @Test
-    void shouldIgnoreTheOrderOfModulesAndReleasesThatDoNotReportThem() {
+    void shouldIgnoreTheOrderOfModulesAndRequireTheField() {
         assertThat(ModuleStatus.parse("0 modules=search,json replies=confirmed"))
                 .containsExactly("json", "search");
         assertThat(ModuleStatus.parse("0 modules= replies=confirmed")).isEmpty();
-        assertThat(ModuleStatus.parse("0 replies=confirmed")).isNull();
+        assertThatThrownBy(() -> ModuleStatus.parse("0 replies=confirmed")).hasMessageContaining("modules=");
     }
 }

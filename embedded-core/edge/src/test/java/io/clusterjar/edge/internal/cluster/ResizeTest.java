@@ -20,8 +20,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a resize carries, and what clients see of it. Runs in virtual time. */
 class ResizeTest {
@@ -222,9 +220,8 @@ class ResizeTest {
     }
 
     @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldSplitALargeValueUnlessTheTargetHasAnEarlierVersion(boolean earlier) {
+    @Test
+    void shouldSplitALargeValue() {
         try (ResizedSite run = growing(1, 0)) {
             List<String> keys = List.of("{" + run.keys.get(0) + "}", "{" + run.keys.get(16_383) + "}");
             for (int i = 0; i < 40; i++) {
@@ -234,17 +231,13 @@ class ResizeTest {
             var resize = run.site.beforeCall;
             run.site.beforeCall = (address, command) -> {
                 resize.accept(address, command);
-                String last = new String(command[command.length - 1], ISO_8859_1);
-                if (earlier && last.startsWith("WEIGH")) {
-                    command[command.length - 1] = "UNKNOWN ".getBytes(ISO_8859_1);
-                }
-                sent.append(last);
+                sent.append(new String(command[command.length - 1], ISO_8859_1));
             };
 
             run.addLastMachine();
             run.finish(2, -1);
 
-            assertThat(sent.indexOf("RPUSH") < 0).as("the value is sent whole").isEqualTo(earlier);
+            assertThat(sent.indexOf("RPUSH")).as("the value is sent in parts").isNotNegative();
             for (String key : keys) {
                 assertThat(run.call(run.site.cluster.masterOf(key), "LLEN", key).text())
                         .isEqualTo("20");
@@ -261,7 +254,7 @@ class ResizeTest {
             Server server = Handles.server(master);
             try (InProcessConnections connection =
                     new InProcessConnections(server.deployment().launcher(), new Login("replica", "pw"))) {
-                byte[][] export = NodeAccess.utf8(SlotRequest.EXPORT.command(""));
+                byte[][] export = NodeAccess.utf8(SlotRequest.EXPORT.command("", false));
 
                 Reply reply = new Reply(connection.call(server.managedNode(), NodeAccess.REPLY_TIMEOUT, export));
 

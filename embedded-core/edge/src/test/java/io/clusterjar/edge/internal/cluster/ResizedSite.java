@@ -290,7 +290,7 @@ final class ResizedSite implements AutoCloseable {
         return done && confirmed.get(key).add(value);
     }
 
-    /** Sends a command as a driver, so that a test can create the migrations that earlier versions accepted. */
+    /** Sends a command as a driver, so that a test can create the migrations that old directories can contain. */
     Reply call(ClusterNode node, String... command) {
         return callAll(node, List.of(AdminGuard.DRIVE, List.of(command))).get(1);
     }

@@ -146,12 +146,12 @@ class RemoteMachineTest {
     }
 
     @Test
-    void shouldHaveACodeForEachReasonWhenTheMachineRunsAnotherRelease() {
+    void shouldRequireACodeForEachReasonAndAcceptUnknownOnes() {
         String reply = "machine a live true ready true outbox-events 0 reason x node n id i port 1 role master keys 0"
                 + " slots 0 master m link-up false offset 0 data-age-ms 0";
 
-        assertThat(MachineStatus.parse(List.of(reply.split(" ", -1))).reasonCodes())
-                .containsExactly("UNKNOWN");
+        assertThatThrownBy(() -> MachineStatus.parse(List.of(reply.split(" ", -1))))
+                .hasMessage("it has 0 codes for 1 reasons");
         assertThat(MachineStatus.parse(List.of(("code LATER " + reply).split(" ", -1)))
                         .reasonCodes())
                 .containsExactly("LATER");
@@ -161,7 +161,7 @@ class RemoteMachineTest {
     void shouldLeaveTestDeploymentsUnchanged() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             assertThat(only(new RemoteMachine(at(redis.port()))).reasons())
-                    .containsExactly("the server is not an edge machine, or runs an earlier version");
+                    .containsExactly("the server is not an edge machine");
         }
     }
 

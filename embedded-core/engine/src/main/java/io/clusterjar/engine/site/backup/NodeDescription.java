@@ -29,7 +29,7 @@ public record NodeDescription(
         boolean hasData,
         boolean unfinished,
         long heapBytes) {
-    private static final int FIELD_COUNT = 8;
+    private static final int FIELD_COUNT = 9;
 
     static NodeDescription of(Engine engine, Replication replication) {
         ServerConfig config = engine.env().config();
@@ -68,7 +68,7 @@ public record NodeDescription(
                 Boolean.parseBoolean(fields[5]),
                 Boolean.parseBoolean(fields[6]),
                 Boolean.parseBoolean(fields[7]),
-                fields.length > FIELD_COUNT ? Long.parseLong(fields[8]) : Long.MAX_VALUE);
+                Long.parseLong(fields[8]));
     }
 
     /**

@@ -196,7 +196,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
                 cluster.stateMachine().membership().redial(node, engine.env().steadyMs());
             }
             stopPolling(id);
-            link = new PollLink(net, config, id(), id, address, this);
+            link = new PollLink(net, config, id, address, this);
             links.put(id, link);
         }
         link.poll();

@@ -37,7 +37,6 @@ final class PollLink implements RespLink.Owner {
         void onFailure(String id, boolean rejected);
     }
 
-    private final String ownId;
     private final String id;
     private final Address address;
     private final Receiver receiver;
@@ -46,8 +45,7 @@ final class PollLink implements RespLink.Owner {
     private boolean unaccepted = true;
     private int polls;
 
-    PollLink(Net net, ServerConfig config, String ownId, String id, Address address, Receiver receiver) {
-        this.ownId = ownId;
+    PollLink(Net net, ServerConfig config, String id, Address address, Receiver receiver) {
         this.id = id;
         this.address = address;
         this.receiver = receiver;
@@ -111,10 +109,6 @@ final class PollLink implements RespLink.Owner {
     private PollResult parseStatus(String text) {
         CopyStatus status = CopyStatus.parse(text);
         PreVote vote = PreVote.parse(text);
-        if (vote == null) { // a version without pre-votes follows any master that gossip announces
-            boolean serves = status.state() == CopyStatus.State.ACTIVE;
-            vote = new PreVote(id, status.offersTerm(), false, serves ? List.of() : List.of(ownId));
-        }
         return vote.id().equals(id) ? new PollResult.Report(status, vote) : NoReport.UNREACHABLE;
     }
 

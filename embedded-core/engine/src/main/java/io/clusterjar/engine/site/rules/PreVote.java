@@ -1,7 +1,6 @@
 package io.clusterjar.engine.site.rules;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The field that a copy appends to its {@link CopyStatus} for another copy. It binds the sender to nothing.
@@ -15,11 +14,11 @@ public record PreVote(String id, boolean master, boolean stalled, List<String> s
 
     private static final String PREFIX = " " + ARGUMENT + "=";
 
-    /** Extracts the field from a status, or throws an {@link IllegalArgumentException}. Returns null without one. */
-    public static @Nullable PreVote parse(String status) {
+    /** Extracts the field from a status, or throws an {@link IllegalArgumentException}. */
+    public static PreVote parse(String status) {
         int start = status.indexOf(PREFIX);
         if (start < 0) {
-            return null;
+            throw new IllegalArgumentException("the status lacks the field" + PREFIX);
         }
         String[] fields = Term.split(status.substring(start + PREFIX.length()).split(" ", 2)[0], ";", 4);
         return new PreVote(

@@ -28,8 +28,8 @@ public enum SlotRequest {
     /** {@code MOVE}: begins a move at the source. */
     FREEZE,
     /**
-     * {@code ID [PARTS]}: returns a token for reading the keys of a move, or the definitions if the ID is empty. Large
-     * values are split only if {@code PARTS} is true, because a target without {@link #WEIGH} refuses their parts.
+     * {@code ID PARTS}: returns a token for reading the keys of a move, or the definitions if the ID is empty. Large
+     * values are split if {@code PARTS} is true.
      */
     EXPORT,
     /** {@code ID}: returns a token for writing the same. Discards what earlier attempts have written. */

@@ -114,7 +114,7 @@ public final class SlotRequests {
                 return call.reply().bulk(SlotRecord.format(measure(SlotRecord.parseSlots(first))));
             }
             case EXPORT -> {
-                return call.reply().bulk(openExport(first, words.size() > 1 && Boolean.parseBoolean(words.get(1))));
+                return call.reply().bulk(openExport(first, Boolean.parseBoolean(words.get(1))));
             }
             case IMPORT -> {
                 return call.reply().bulk(openImport(first));

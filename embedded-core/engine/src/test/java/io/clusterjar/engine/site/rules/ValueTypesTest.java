@@ -53,7 +53,7 @@ class ValueTypesTest {
         assertThat(vote.format()).isEqualTo(" prevote=a;true;false;b,c");
         assertThat(PreVote.parse(vote.format())).isEqualTo(vote);
         assertThat(PreVote.parse("status" + vote.format() + " later=1")).isEqualTo(vote);
-        assertThat(PreVote.parse("status")).isNull();
+        assertThatIllegalArgumentException().isThrownBy(() -> PreVote.parse("status"));
     }
 
     @Test

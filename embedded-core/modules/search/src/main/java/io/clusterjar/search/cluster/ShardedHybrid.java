@@ -10,7 +10,7 @@ import io.clusterjar.search.result.Stopwatch;
 
 /** {@code FT.HYBRID} on all shards. The receiving node merges each ranking before it fuses them. */
 record ShardedHybrid(HybridCommands commands) implements ShardedRead {
-    /** Starts a result. Releases without it load other columns, so both sides must refuse each other's results. */
+    /** Starts a result, and identifies its columns. */
     private static final String LAYOUT = "hybrid-2";
 
     @Override

@@ -43,12 +43,9 @@ final class StepReader {
         return Double.longBitsToDouble(integer());
     }
 
-    /** Returns the next {@linkplain StepWriter#addition addition}, or 0 if an older release sent none. */
+    /** Returns the next {@linkplain StepWriter#addition addition}. */
     long addition() {
-        if (!additions.hasNext()) {
-            return 0;
-        }
-        if (additions.next() instanceof RespValue.Int integer) {
+        if (additions.hasNext() && additions.next() instanceof RespValue.Int integer) {
             return integer.value();
         }
         throw invalid();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * all their bits, and a list is its length followed by its elements.
  *
  * <p>Nodes of two releases query each other during a rolling upgrade, so the flat values of a query keep their layout.
- * Newer values are {@linkplain #addition additions}: one nested array at the end, which an older node does not read.
+ * Further values are {@linkplain #addition additions}: one nested array at the end.
  */
 final class StepWriter {
     static final int ABSENT = 0;
