@@ -75,7 +75,15 @@ public final class Benchmarks {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
             System.err.println("Section " + section.id() + " took " + seconds + " s");
         }
-        Summary.write(new Report(System.out), sections);
+        listOmissions(new Report(System.out));
+    }
+
+    private void listOmissions(Report report) {
+        List<String> incomplete =
+                sections.stream().filter(Report::isIncomplete).map(Report::link).toList();
+        if (!incomplete.isEmpty()) {
+            report.paragraph("**Figures are missing** in: " + String.join(", ", incomplete) + ".");
+        }
     }
 
     /** Makes at most two attempts. The figures of a failed attempt are discarded. */
@@ -160,7 +168,7 @@ public final class Benchmarks {
             return;
         }
         Report top = new Report(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-        Summary.write(top, sections);
+        listOmissions(top);
         if (sections.size() < options.sections().size()) {
             top.paragraph("**The run has finished only %d of %d sections.**"
                     .formatted(sections.size(), options.sections().size()));
@@ -190,9 +198,9 @@ public final class Benchmarks {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         report.paragraph(String.format(
                 Locale.ROOT,
-                "All figures are from one run of %s, started on %s (UTC). The machine ran %s (%s) with %d cores%s and"
-                        + " %.0f GiB of memory. The JVM was %s %s, with default settings unless a section states"
-                        + " others. The load average was %.1f at the start.",
+                "Unless a section states otherwise, the figures are from one run of %s, started on %s (UTC). The"
+                        + " machine ran %s (%s) with %d cores%s and %.0f GiB of memory. The JVM was %s %s, with default"
+                        + " settings. The load average was %.1f at the start.",
                 commit(),
                 LocalDate.now(ZoneOffset.UTC),
                 system.getName(),

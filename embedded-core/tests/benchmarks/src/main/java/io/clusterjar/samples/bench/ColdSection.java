@@ -5,7 +5,6 @@ import static io.clusterjar.samples.bench.ChildJvms.locate;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ChildJvms.Build;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,19 +45,6 @@ final class ColdSection {
             double ms = program.times().median();
             double referenceMs = (program.junit() ? mockTest : mock).times().median();
             rows.add(List.of(program.library(), program.scenario(), Report.time(ms), Report.ratio(ms, referenceMs)));
-            if (program.main() == ColdScenarios.FirstWrite.class
-                    && program.library().equals(jvms.builds().get(0).name())) {
-                for (Program peer : programs) {
-                    if (peer.scenario().equals(START)) {
-                        report.highlight(
-                                "A new JVM starts six nodes, writes and exits",
-                                Report.time(ms),
-                                peer.library() + ", one server",
-                                ms / peer.times().median(),
-                                Better.LOWER);
-                    }
-                }
-            }
         }
         report.table(rows);
     }

@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,14 +65,6 @@ final class DurableSection {
             }
         }
         report.table(rows);
-        String headline = DurableScenario.nameOf(8, 100);
-        double inProcess = outcome.figure(headline + DurableScenario.IN_PROCESS);
-        report.highlight(
-                "Edge: in-process durable `SET`, 8 threads",
-                Report.rounded(inProcess) + " per second",
-                redis + " as a sidecar",
-                inProcess / outcome.figure(headline + DurableScenario.SIDECAR),
-                Better.HIGHER);
     }
 
     private static void writeBatch(Report report, ChildJvms.Outcome outcome) throws IOException, InterruptedException {

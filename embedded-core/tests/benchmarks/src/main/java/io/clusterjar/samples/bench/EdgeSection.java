@@ -1,14 +1,11 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
@@ -17,17 +14,11 @@ import redis.clients.jedis.Jedis;
 final class EdgeSection {
     private static final int MAX_RECOVERIES = 3;
     private static final double MIB = 1 << 20;
-    private static final String START = "Start without keys";
-    private static final String RECOVERY = "Recovery from a rewritten AOF";
-    private static final String MEMORY = "Resident memory";
 
     private final ChildJvms jvms;
     private final Sizes sizes;
     private final List<Path> classPath;
     private final List<List<String>> rows = new ArrayList<>();
-    private final Map<String, Result> results = new HashMap<>();
-
-    private record Result(String figure, double ratio) {}
 
     EdgeSection(ChildJvms jvms, Sizes sizes) throws IOException {
         this.jvms = jvms;
@@ -52,7 +43,7 @@ final class EdgeSection {
         latencies();
         try (Application application = new Application(jvms.newDirectory());
                 Sidecar sidecar = new Sidecar(jvms.newDirectory())) {
-            recovery(START, 0, application, sidecar);
+            recovery("Start without keys", 0, application, sidecar);
             BulkLoad data =
                     new BulkLoad(sizes.keys(), i -> List.of("SET", "key:" + i, "value:" + BulkLoad.digits(i, 14)));
             for (Store store : List.of(application, sidecar)) {
@@ -61,25 +52,10 @@ final class EdgeSection {
             recovery("Recovery from an AOF of commands", sizes.keys(), application, sidecar);
             rewriteAof(application.port());
             rewriteAof(sidecar.port());
-            recovery(RECOVERY, sizes.keys(), application, sidecar);
+            recovery("Recovery from a rewritten AOF", sizes.keys(), application, sidecar);
             idle(application, sidecar);
         }
         report.table(rows);
-        String keys = Report.count(sizes.keys()) + " keys";
-        highlight(report, EdgeScenario.READ, "in-process `GET`");
-        highlight(report, START, "start of the process");
-        highlight(report, RECOVERY, "recovery of " + keys);
-        highlight(report, MEMORY, "resident memory with " + keys);
-    }
-
-    private void highlight(Report report, String row, String title) throws IOException, InterruptedException {
-        Result result = Objects.requireNonNull(results.get(row));
-        report.highlight(
-                "Edge: " + title,
-                result.figure(),
-                Servers.nameOf(Servers.REDIS) + " as a sidecar",
-                result.ratio(),
-                Better.LOWER);
     }
 
     private void latencies() throws IOException, InterruptedException {
@@ -137,7 +113,7 @@ final class EdgeSection {
                 "%.1f ms",
                 idle.application().cpuMs(),
                 idle.servers().cpuMs());
-        add(MEMORY, "%.0f MiB", residentBytes(application) / MIB, residentBytes(sidecar) / MIB);
+        add("Resident memory", "%.0f MiB", residentBytes(application) / MIB, residentBytes(sidecar) / MIB);
         add("Live heap, or `used_memory`", "%.0f MiB", application.usedBytes() / MIB, sidecar.usedBytes() / MIB);
     }
 
@@ -155,7 +131,6 @@ final class EdgeSection {
     }
 
     private void add(String title, String format, double application, double sidecar) {
-        results.put(title, new Result(Report.format(format, application), application / sidecar));
         rows.add(List.of(
                 title,
                 Report.format(format, application),

@@ -3,7 +3,6 @@ package io.clusterjar.samples.bench;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.Servers.Server;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +12,6 @@ import java.util.function.IntFunction;
 final class MemorySection {
     /** A prime that spreads the scores of consecutive members. */
     private static final long SCORE_STEP = 7919;
-
-    private static final String STRING = "String: 16-byte key, 20-byte value";
 
     private final ChildJvms jvms;
     private final Sizes sizes;
@@ -29,7 +26,7 @@ final class MemorySection {
 
     private List<Data> dataSets() {
         return List.of(
-                new Data(STRING, i -> List.of("SET", "key:" + pad(i, 12), value(i))),
+                new Data("String: 16-byte key, 20-byte value", i -> List.of("SET", "key:" + pad(i, 12), value(i))),
                 new Data(
                         "Hash field: 13 and 10 bytes",
                         i -> List.of("HSET", "h", "field:" + pad(i, 7), "abc" + pad(i, 7))),
@@ -66,14 +63,6 @@ final class MemorySection {
                 }
                 cells.add(Report.ratio(bytes[0], servers.bestReal(bytes)));
                 rows.add(cells);
-                if (data.title().equals(STRING)) {
-                    report.highlight(
-                            "Memory per small string key",
-                            Report.format("%.0f bytes", bytes[0]),
-                            "The better of Redis and Valkey",
-                            bytes[0] / servers.bestReal(bytes),
-                            Better.LOWER);
-                }
             }
             report.table(rows);
         }

@@ -5,12 +5,10 @@ import static io.clusterjar.samples.bench.ReplicatedStore.TIMEOUT_MS;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ReplicatedStore.Client;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -31,7 +29,6 @@ final class QuorumSection {
     private static final int MAX_KILLS = 3;
     private static final int PROBE_TIMEOUT_MS = 100;
     private static final long PROBE_INTERVAL_MS = 10;
-    private static final String OUTAGE = "Outage after `kill -9`";
 
     private record Result(String title, String format, double site, double etcd) {
         List<String> cells() {
@@ -83,14 +80,7 @@ final class QuorumSection {
                 the site and etcd use mutual TLS, for their clients and between their members. The rates exclude the
                 handshakes. An outage includes them, because each attempt to write opens a new connection.
                 """);
-        for (Result result : measure(report, Transport.tls(jvms))) {
-            report.highlight(
-                    "Edge site over TLS: " + result.title().toLowerCase(Locale.ROOT),
-                    Report.format(result.format(), result.site()),
-                    etcdName() + " over TLS",
-                    result.site() / result.etcd(),
-                    result.title().equals(OUTAGE) ? Better.LOWER : Better.HIGHER);
-        }
+        measure(report, Transport.tls(jvms));
     }
 
     private static String etcdName() throws IOException, InterruptedException {
@@ -101,7 +91,7 @@ final class QuorumSection {
                 .replace(" Version:", "");
     }
 
-    private List<Result> measure(Report report, Transport transport) throws IOException, InterruptedException {
+    private void measure(Report report, Transport transport) throws IOException, InterruptedException {
         List<Result> results = new ArrayList<>();
         List<Integer> ports = new ArrayList<>();
         SiteSection.addFreePorts(ports, 2 * MEMBERS);
@@ -115,13 +105,12 @@ final class QuorumSection {
                         load.title(), "%,.0f", sizes.rounds(), site, etcd, store -> rate(store, load, BLOCK_MS)));
             }
             int kills = Math.min(MAX_KILLS, sizes.rounds());
-            results.add(compare(OUTAGE, "%.2f s", kills, site, etcd, QuorumSection::outageSeconds));
+            results.add(compare("Outage after `kill -9`", "%.2f s", kills, site, etcd, QuorumSection::outageSeconds));
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("Measurement", "clusterjar", etcdName(), "Ratio"));
         results.forEach(result -> rows.add(result.cells()));
         report.table(rows);
-        return results;
     }
 
     private static void prepare(ReplicatedStore store, int warmUps) throws IOException, InterruptedException {

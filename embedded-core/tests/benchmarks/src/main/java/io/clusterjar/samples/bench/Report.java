@@ -3,7 +3,6 @@ package io.clusterjar.samples.bench;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -13,7 +12,6 @@ final class Report {
     private static final String NOT_MEASURED = "n/a";
 
     private final StringBuilder markdown = new StringBuilder();
-    private final List<Summary.Row> highlights = new ArrayList<>();
     private final PrintStream out;
     private String title = "";
     private boolean incomplete;
@@ -31,23 +29,12 @@ final class Report {
     }
 
     /** Returns a link to the heading. */
-    String link(String text) {
+    String link() {
         String anchor = title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "");
-        return "[" + text + "](#" + anchor.replace(' ', '-') + ")";
+        return "[" + title + "](#" + anchor.replace(' ', '-') + ")";
     }
 
-    /** Selects a result for the {@link Summary}, if both it and the peer's were measured. */
-    void highlight(String measurement, String result, String peer, double ratio, Summary.Better better) {
-        if (Double.isFinite(ratio)) {
-            highlights.add(new Summary.Row(measurement, result, peer, ratio, better));
-        }
-    }
-
-    List<Summary.Row> highlights() {
-        return List.copyOf(highlights);
-    }
-
-    /** Adds a paragraph on why figures are missing. The {@link Summary} lists such sections. */
+    /** Adds a paragraph on why figures are missing. The top of the page lists such sections. */
     void omission(String reason) {
         incomplete = true;
         paragraph(reason);

@@ -4,7 +4,6 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,15 +70,12 @@ final class ThroughputSection {
         }
         recording();
         report.table(rows);
-        for (String title : List.of("`SET`", TLS_SET)) {
-            Result result = Objects.requireNonNull(unpipelined.get(title));
-            report.highlight(
-                    title + ", 50 clients without pipelining",
-                    Report.rounded(result.rate()) + " per second",
-                    Servers.nameOf(Servers.REDIS),
-                    result.ratio(),
-                    Better.HIGHER);
-        }
+        report.paragraph("With `-P 1`, clusterjar serves %s `SET`s per second, and %s over TLS."
+                .formatted(unpipelinedRate("`SET`"), unpipelinedRate(TLS_SET)));
+    }
+
+    private String unpipelinedRate(String title) {
+        return Report.rounded(Objects.requireNonNull(unpipelined.get(title)).rate());
     }
 
     private void commands() throws IOException, InterruptedException {

@@ -3,7 +3,6 @@ package io.clusterjar.samples.bench;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.ChildJvms.Outcome;
-import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +31,6 @@ final class WaitSections {
                 times("First failover of a JVM", outcomes, "first failover")));
         if (Servers.isInstalled(Servers.REDIS, report) && Servers.isInstalled("redis-cli", report)) {
             double realMs = realClusterMs();
-            double startMs = outcomes.get(0).figure("start");
-            report.highlight(
-                    "A warm JVM starts a cluster of six nodes",
-                    Report.time(startMs),
-                    Servers.nameOf(Servers.REDIS),
-                    startMs / realMs,
-                    Better.LOWER);
             report.paragraph("Six processes of %s and `redis-cli --cluster create` take %s."
                     .formatted(Servers.nameOf(Servers.REDIS), Report.time(realMs)));
         }
