@@ -30,35 +30,9 @@
       <artifactId>clusterjar-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-chronicle</artifactId>
-    </dependency>
-    <!-- The deprecated commands delegate to the command-line tool. -->
-    <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-cli</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-    </dependency>
-    <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
       <version>${jedis.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <version>${lettuce.version}</version>
-    </dependency>
-    <!-- Reads nutcracker.yml. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- Keeps the clients' logs out of the samples' output. -->
     <dependency>
@@ -100,13 +74,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>@{measured} ${test.jvm} ${test.jit} ${chronicle.flags}</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -116,11 +83,6 @@
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
-            <!-- The flags that Chronicle Map needs, so that java -jar runs the edge sample without options. -->
-            <manifestEntries>
-              <Add-Opens>java.base/java.lang java.base/java.lang.reflect java.base/sun.nio.ch</Add-Opens>
-              <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
-            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

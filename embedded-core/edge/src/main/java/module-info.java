@@ -16,10 +16,5 @@ module io.clusterjar.edge {
     exports io.clusterjar.edge.internal.remote to
             io.clusterjar.cli;
     exports io.clusterjar.edge.internal.machine to
-            io.clusterjar.cli,
-            io.clusterjar.samples;
-    exports io.clusterjar.edge.internal.monitor to
-            io.clusterjar.samples;
-    exports io.clusterjar.edge.internal.outbox to
-            io.clusterjar.samples;
+            io.clusterjar.cli;
 }

@@ -2,7 +2,6 @@ package io.clusterjar.samples;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.cli.support.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

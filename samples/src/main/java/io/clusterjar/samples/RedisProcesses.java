@@ -1,6 +1,5 @@
 package io.clusterjar.samples;
 
-import io.clusterjar.cli.support.UsageException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

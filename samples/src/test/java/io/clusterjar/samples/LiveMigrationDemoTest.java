@@ -3,7 +3,6 @@ package io.clusterjar.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import org.junit.jupiter.api.Test;

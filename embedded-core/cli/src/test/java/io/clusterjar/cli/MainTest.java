@@ -83,6 +83,19 @@ class MainTest {
             status --name ../x                      | --name=../x must be 1 to 64 letters
             completion fish                         | shell=fish must be bash or zsh
             up --port -1                            | --port=-1 must be at least 0
+            up --port abc                           | invalid --port: 'abc' is not a whole number
+            up --port 70000                         | --port=70000 is not within 1 to 65535
+            up --port 55531                         | --port=55536 is too high: the cluster bus port
+            up --standalone --port 65536            | --port=65536 is not within 1 to 65535
+            up --port 0 --masters 0                 | --masters=0 is not within 1 to 1000
+            up --port 0 --replicas -1               | --replicas=-1 is not within 0 to 1000
+            up --port 0 --config maxmemory          | --config="maxmemory" must have the form "name=value"
+            up --port 0 --config =1                 | --config="=1" must have the form "name=value"
+            up --port 0 --config maxmemory=much     | maxmemory=much: argument must be a memory value
+            up --port 0 --config port=7001          | use --port
+            up --port 0 --config Requirepass=x      | use --password
+            up --port 0 --config replicaof=x        | use --replicas
+            up --port 0 --config dir=x              | use --directory
             up --port 0 --masters 1001              | --masters=1001 is not within 1 to 1000
             up --port 0 --standalone --masters 2    | remove --masters
             up --port 0 --sentinels 5               | --sentinels requires --sentinel

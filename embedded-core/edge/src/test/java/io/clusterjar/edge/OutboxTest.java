@@ -20,9 +20,7 @@ import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
-import io.clusterjar.RedisError;
 import io.clusterjar.RequestFault;
-import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.slot.Slots;
@@ -301,34 +299,5 @@ class OutboxTest {
             deliver(edge, 1, 2);
         }
         assertThat(received(master)).isEqualTo(range(0, 2));
-    }
-
-    /** Event 0 was sent under its local ID but not deleted. The ID of event 1 is taken by another machine's event. */
-    @Test
-    void shouldSkipOnlyAdoptedEventsThatWereDelivered() throws InterruptedException {
-        master.execute("XADD", STREAM, "5-1", "n", "0");
-        master.execute("XADD", STREAM, "5-2", "n", "77");
-        try (EmbeddedRedis local = sharedNode();
-                Monitor monitor = new Monitor("shop", List.of(), false)) {
-            range(0, 3).forEach(n -> local.initialMaster().execute("XADD", "events", "5-" + (n + 1), "n", "" + n));
-            RequestFault busy = local.when(command("XLEN").nth(1)).answerError(RedisError.BUSY);
-            try (OutboxService service = onSharedNode(local, monitor)) {
-                assertThat(service.awaitDelivery(PATIENCE)).isTrue();
-            }
-            assertThat(busy.acted()).isEqualTo(1);
-        }
-        assertThat(received(master)).containsExactly(0, 77, 1, 2);
-    }
-
-    private static EmbeddedRedis sharedNode() {
-        return EmbeddedRedis.builder()
-                .config("appendonly", "yes")
-                .config("appendfsync", "always")
-                .start();
-    }
-
-    private OutboxService onSharedNode(EmbeddedRedis local, Monitor monitor) {
-        OutboxSettings settings = new OutboxSettings(upstream(master).settings(), STREAM, 100, 1000, 0, false);
-        return OutboxService.onSharedNode(local.initialMaster(), directory, settings, monitor);
     }
 }

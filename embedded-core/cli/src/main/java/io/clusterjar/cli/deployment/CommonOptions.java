@@ -179,7 +179,7 @@ public abstract class CommonOptions {
         requireExists("--initial-data", initialData);
     }
 
-    /** Rejects flags that have no effect without Sentinel. The samples' {@code serve} command ignores them. */
+    /** Rejects flags that have no effect without Sentinel. */
     public final void requireSentinelFor(String... flags) {
         for (String flag : flags) {
             reject(mode() != DeploymentMode.SENTINEL && isGiven(flag), flag + " requires --sentinel");

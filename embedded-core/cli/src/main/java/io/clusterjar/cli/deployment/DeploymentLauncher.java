@@ -33,11 +33,6 @@ public final class DeploymentLauncher {
         this.customizer = requireNonNull(customizer, "customizer");
     }
 
-    /** Starts on the ports of the options, or on their defaults. */
-    public RedisDeployment start() {
-        return withProxy(startNodes(options.description()));
-    }
-
     /**
      * Starts on the ports of the options. Where the options have none, it uses the preferred ports if they are free,
      * and otherwise any free ports. The nodes and the sentinels move independently.

@@ -1,11 +1,7 @@
 package io.clusterjar.cli.deployment;
 
-import static java.util.Objects.requireNonNull;
-
 import io.clusterjar.OldConnections;
-import io.clusterjar.ServerVersion;
 import io.clusterjar.cli.support.DurationConverter;
-import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.FailoverArguments;
 import io.clusterjar.frameworks.RedisParameters;
@@ -18,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The flags of a deployment that runs in real time: those of {@code up} and of the samples' {@code serve}. */
+/** The flags of a deployment that runs in real time, as in {@code up}. */
 @SuppressWarnings("UnusedVariable") // description() reads the fields through picocli.
 public final class DeploymentOptions extends CommonOptions {
     /** The port of the first node, unless another is given. */
@@ -226,18 +222,5 @@ public final class DeploymentOptions extends CommonOptions {
         reject(
                 flag != null && !(isSecret && (isGiven("--config-file") || isGiven("--acl-file"))),
                 "--config=" + name + "=" + (isSecret ? "***" : value) + " is not supported; use " + flag);
-    }
-
-    /**
-     * Parses the value of {@code --server-version}.
-     *
-     * @throws UsageException if there is no such version
-     */
-    public static ServerVersion parseVersion(String name) {
-        try {
-            return ServerVersion.parse(requireNonNull(name, "name"));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("--server-" + e.getMessage());
-        }
     }
 }

@@ -1,4 +1,4 @@
-/** Starts a deployment from command-line options. The samples' {@code serve} command uses this package too. */
+/** Starts a deployment from command-line options. */
 @NullMarked
 package io.clusterjar.cli.deployment;
 

@@ -33,7 +33,7 @@ class DependentModulesArchitectureTest {
     private static final Set<String> EXTENSION_PACKAGES =
             Set.of(".access", ".engine.port.time", ".frameworks", ".frameworks.recovery", ".internal.report");
 
-    /** The packages outside the API that each module may use. The samples delegate to the tool. */
+    /** The packages outside the API that each module may use. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(
             "embedded-core/junit4",
             Set.of(".frameworks"),
@@ -74,7 +74,7 @@ class DependentModulesArchitectureTest {
                     ".runtime.tls",
                     ".server"),
             "samples",
-            Set.of(".cli", ".cli.deployment", ".cli.support", ".edge"));
+            Set.of(".edge"));
 
     private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
     private static final Pattern VARIABLE =
@@ -134,7 +134,7 @@ class DependentModulesArchitectureTest {
         allowed.addAll(API_PACKAGES);
         allowed.addAll(OTHER_PACKAGES.get(module));
 
-        assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed) && !opensTheOutbox(line)))
+        assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed)))
                 .isEmpty();
     }
 
@@ -153,12 +153,6 @@ class DependentModulesArchitectureTest {
                 .isNotEmpty()
                 .filteredOn(line -> usesOtherPackage(line, allowed))
                 .isEmpty();
-    }
-
-    /** The released {@code edge} command of the samples accepts {@code XADD} on the outbox's node, unlike the API. */
-    private static boolean opensTheOutbox(Line line) {
-        return line.file().endsWith(Path.of("samples", "EdgeCommand.java"))
-                && line.text().matches("import io\\.clusterjar\\.edge\\.internal\\.(machine|monitor|outbox)\\..*");
     }
 
     private static boolean usesOtherPackage(Line line, Set<String> allowed) {

@@ -67,11 +67,6 @@ public final class Monitor implements AutoCloseable {
     private volatile boolean synced = true;
     private volatile StopAdvice stopAdvice = StopAdvice.unsafe("this machine has no peers");
 
-    /** Creates a monitor that logs its events. */
-    public Monitor(String machine, List<Consumer<EdgeEvent>> listeners) {
-        this(machine, listeners, true);
-    }
-
     /**
      * Creates a monitor.
      *

@@ -11,9 +11,6 @@ import java.util.List;
  * @param lastCursor the cursor that the central server confirmed for that sender
  */
 record Batch(String sender, boolean isCurrent, List<Event> events, String lastSender, Cursor lastCursor) {
-    /** The prefix of the sender of events that were in the local stream before an outbox first opened it. */
-    static final String ADOPTED = "adopted-";
-
     static final int MAX_EVENTS = 500;
     /** A batch ends with the event that reaches this size. */
     static final int MAX_BYTES = 256 * 1024;

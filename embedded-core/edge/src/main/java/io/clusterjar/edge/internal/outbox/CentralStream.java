@@ -25,14 +25,12 @@ final class CentralStream implements KeyEventDelivery.Central {
 
     /**
      * Appends events if the sender's cursor is the expected one, and returns the resulting cursor. The arguments are
-     * the sender, the expected cursor, whether to skip adopted events, the cursor to set if there are no events, and
-     * then for each event the cursor after it, its local ID, the number of its words, and the words.
+     * the sender, the expected cursor, the cursor to set if there are no events, and then for each event the cursor
+     * after it, the number of its words, and the words.
      *
      * <p>Redis does not roll a failed script back. The script therefore starts with a write to the hash, which fails
      * if a later one would, and saves the cursor after a failed XADD. That write also makes a following WAIT cover a
      * batch that arrived on an earlier connection.
-     *
-     * <p>An adopted event may have been sent under its local ID by the program that queued it.
      */
     private static final String APPEND = """
             local stream, cursors, sender = KEYS[1], KEYS[2], ARGV[1]
@@ -41,21 +39,12 @@ final class CentralStream implements KeyEventDelivery.Central {
             local entry = redis.call('HGET', cursors, sender)
             local cursor = entry and string.match(entry, '^%d+ (.*)') or ''
             if cursor ~= ARGV[2] then return cursor end
-            local function exists(id, first, count)
-              local found = redis.call('XRANGE', stream, id, id)[1]
-              if not found or #found[2] ~= count then return false end
-              for i = 1, count do
-                if found[2][i] ~= ARGV[first + i - 1] then return false end
-              end
-              return true
-            end
             local ok, failure = pcall(function()
-              local skipping, at = ARGV[3] == '1', 5
-              if at > #ARGV then cursor = ARGV[4] end
+              local at = 4
+              if at > #ARGV then cursor = ARGV[3] end
               while at <= #ARGV do
-                local first, count = at + 3, tonumber(ARGV[at + 2])
-                skipping = skipping and exists(ARGV[at + 1], first, count)
-                if not skipping then redis.call('XADD', stream, '*', unpack(ARGV, first, first + count - 1)) end
+                local first, count = at + 2, tonumber(ARGV[at + 1])
+                redis.call('XADD', stream, '*', unpack(ARGV, first, first + count - 1))
                 cursor, at = ARGV[at], first + count
               end
             end)
@@ -124,14 +113,13 @@ final class CentralStream implements KeyEventDelivery.Central {
 
     /** Like {@link #append(String, Cursor, List)}, but the sender's cursor continues at {@code start}. */
     Cursor append(String sender, Cursor expected, Cursor start, List<Event> events) throws IOException {
-        String adopted = sender.startsWith(Batch.ADOPTED) ? "1" : "0";
         List<byte[]> command = EventQueue.words(
-                "EVAL", APPEND, "2", settings.stream(), cursorsKey, sender, expected.text(), adopted, start.text());
+                "EVAL", APPEND, "2", settings.stream(), cursorsKey, sender, expected.text(), start.text());
         Cursor cursor = start;
         for (Event event : events) {
             cursor = cursor.after(event);
             command.addAll(EventQueue.words(
-                    cursor.text(), event.id(), Integer.toString(event.fields().size())));
+                    cursor.text(), Integer.toString(event.fields().size())));
             command.addAll(event.fields());
         }
         return Cursor.parse(execute(command).text());

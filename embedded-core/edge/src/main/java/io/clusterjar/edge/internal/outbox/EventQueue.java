@@ -1,6 +1,5 @@
 package io.clusterjar.edge.internal.outbox;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
@@ -43,23 +42,7 @@ final class EventQueue implements AutoCloseable {
             redis.call('LTRIM', KEYS[3], ARGV[3], -1)
             """;
 
-    /** Provides the node that stores the events. */
-    interface NodeSource {
-        /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
-        ClusterNode node();
-
-        /** Returns how often the node has started after damage. It does not block. */
-        default int losses() {
-            return 0;
-        }
-
-        /** Returns the number of undelivered events that the last damage has cost, given those that precede it. */
-        default long countDamaged(long intactEvents) {
-            return 0;
-        }
-    }
-
-    private final NodeSource source;
+    private final OutboxStorage source;
     private final OutboxSettings settings;
     /** Fair, so that busy writers do not starve the forwarder. */
     private final ReentrantLock lock = new ReentrantLock(true);
@@ -84,7 +67,7 @@ final class EventQueue implements AutoCloseable {
 
     private volatile long size;
 
-    EventQueue(NodeSource source, OutboxSettings settings) {
+    EventQueue(OutboxStorage source, OutboxSettings settings) {
         this.source = source;
         this.settings = settings;
     }
@@ -116,10 +99,7 @@ final class EventQueue implements AutoCloseable {
         String previous = (String) client().execute("HGET", STATE, "sender");
         String lastEnded = (String) client().execute("LINDEX", SENDERS, "-1");
         if (size > 0 && (lastEnded == null || Event.compareIds(lastId, lastIdOf(lastEnded)) > 0)) {
-            client().execute(
-                            "RPUSH",
-                            SENDERS,
-                            lastId + " " + (previous != null ? previous : Batch.ADOPTED + newSender()));
+            client().execute("RPUSH", SENDERS, lastId + " " + (previous != null ? previous : newSender()));
         }
         String next = newSender();
         client().execute("HSET", STATE, "sender", next);

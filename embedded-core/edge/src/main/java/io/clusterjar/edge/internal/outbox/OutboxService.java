@@ -2,7 +2,6 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.OutboxFullException;
 import io.clusterjar.edge.internal.client.CallOptions;
@@ -16,7 +15,6 @@ import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
-import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.NameResolver;
@@ -36,11 +34,10 @@ public final class OutboxService implements AutoCloseable {
     public static final int MAX_EVENT_FIELDS = 1000;
 
     private static final String FULL = "outbox-full";
-    private static final long PRIVATE_POLL_MS = 60_000;
-    private static final long SHARED_POLL_MS = 200;
+    private static final long POLL_MS = 60_000;
     private static final long AWAIT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final EventQueue.NodeSource source;
+    private final OutboxStorage storage;
     private final Monitor monitor;
     private final EventQueue queue;
     private final CentralNodes centralNodes;
@@ -58,32 +55,25 @@ public final class OutboxService implements AutoCloseable {
     /** Whether the last event was refused. Guarded by {@code this}. */
     private boolean full;
 
-    /** Creates an outbox for the queue in {@code source}, and for the events beside the keys of {@code nodes}. */
-    private OutboxService(
-            EventQueue.NodeSource source,
-            Path directory,
-            List<Server> nodes,
-            LongSupplier lostOnNodes,
-            OutboxSettings settings,
-            NameResolver names,
-            Monitor monitor,
-            long pollMs,
-            Runnable onDelivery) {
-        this.source = source;
-        this.monitor = monitor;
-        this.lostOnNodes = lostOnNodes;
-        queue = new EventQueue(source, settings);
+    /** Creates an outbox for the queue in {@code storage}, and for the events beside the keys of the machine's nodes. */
+    private OutboxService(Machine machine, OutboxStorage storage, OutboxSettings settings) {
+        this.storage = storage;
+        monitor = machine.monitor();
+        lostOnNodes = machine::lostEvents;
+        Path directory = OutboxStorage.settingsOf(machine.settings()).directory();
+        NameResolver names = machine.names();
+        queue = new EventQueue(storage, settings);
         centralNodes = new CentralNodes(settings);
-        keyQueues = nodes.stream().map(KeyQueue::new).toList();
+        keyQueues = machine.nodes().stream().map(KeyQueue::new).toList();
         CentralStream first = new CentralStream(settings, centralNodes, names);
         CentralStream second = new CentralStream(settings, centralNodes, names);
         DeliveredLog ownLog = newLog(directory.resolve("delivered"), settings);
         DeliveredLog keyLog = newLog(directory.resolve("delivered-with-writes"), settings);
         logs = List.of(ownLog, keyLog);
         QueueDelivery own =
-                new QueueDelivery(queue, ownLog, first, pollMs, OutboxService::clockMs, this::warnOfAnomaly, () -> {
+                new QueueDelivery(queue, ownLog, first, POLL_MS, OutboxService::clockMs, this::warnOfAnomaly, () -> {
                     clearFull();
-                    onDelivery.run();
+                    storage.recheckDamage();
                 });
         besideKeys = new KeyEventDelivery(
                 keyQueues, keyLog, settings.stream(), second, OutboxService::clockMs, this::warnOfAnomaly);
@@ -123,16 +113,7 @@ public final class OutboxService implements AutoCloseable {
      */
     public static OutboxService start(Machine machine, OutboxSettings settings) {
         OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
-        OutboxService service = new OutboxService(
-                storage,
-                OutboxStorage.settingsOf(machine.settings()).directory(),
-                machine.nodes(),
-                machine::lostEvents,
-                settings,
-                machine.names(),
-                machine.monitor(),
-                PRIVATE_POLL_MS,
-                storage::recheckDamage);
+        OutboxService service = new OutboxService(machine, storage, settings);
         try {
             service.queue.open();
             service.queue.restore(service.centralNodes);
@@ -142,24 +123,6 @@ public final class OutboxService implements AutoCloseable {
         service.forwarder.start();
         service.keyForwarder.start();
         return machine.closeLater(service);
-    }
-
-    /**
-     * Starts an outbox on a node whose own clients queue events with {@code XADD events}. The limits do not apply to
-     * them. The node must fsync before it replies, and the caller closes it after the outbox.
-     *
-     * @param directory the place of the delivered events
-     */
-    public static OutboxService onSharedNode(
-            ClusterNode node, Path directory, OutboxSettings settings, Monitor monitor) {
-        NameResolver names =
-                Handles.server(node).deployment().launcher().runtime().names();
-        OutboxService service = new OutboxService(
-                () -> node, directory, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
-        service.queue.open();
-        service.queue.restore(service.centralNodes);
-        service.forwarder.start();
-        return service;
     }
 
     /** Throws an {@link IllegalArgumentException} if an event, given as names and values in turn, exceeds a limit. */
@@ -262,7 +225,7 @@ public final class OutboxService implements AutoCloseable {
 
     /** Returns the node that stores the events. */
     public ClusterNode node() {
-        return source.node();
+        return storage.node();
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * use. After damage it starts with the events before it, and the health has a reason for as long as the damaged files
  * exist. Thread-safe.
  */
-final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
+final class OutboxStorage implements AutoCloseable {
     static final String NODE = "node-1";
 
     private static final String DIRECTORY = "outbox";
@@ -72,8 +72,8 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
                 List.of());
     }
 
-    @Override
-    public synchronized ClusterNode node() {
+    /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
+    synchronized ClusterNode node() {
         Machine running = machine;
         return (running != null ? running : start()).nodeHandles().get(0);
     }
@@ -105,13 +105,13 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
         return started;
     }
 
-    @Override
-    public int losses() {
+    /** Returns how often the node has started after damage. It does not block. */
+    int losses() {
         return losses.get();
     }
 
-    @Override
-    public long countDamaged(long intactEvents) {
+    /** Returns the number of undelivered events that the last damage has cost, given those that precede it. */
+    long countDamaged(long intactEvents) {
         try {
             return DamagedEvents.count(nodeDirectory, intactEvents);
         } catch (UncheckedIOException e) { // the intact events must still be delivered

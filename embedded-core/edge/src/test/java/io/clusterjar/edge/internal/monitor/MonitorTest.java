@@ -18,7 +18,7 @@ class MonitorTest {
     void shouldLogEventsAndPassThemToListenersOnAThreadThatEnds() {
         CompletableFuture<Thread> thread = new CompletableFuture<>();
         try (Monitor monitor =
-                new Monitor("shop", List.of(events::add, event -> thread.complete(Thread.currentThread())))) {
+                new Monitor("shop", List.of(events::add, event -> thread.complete(Thread.currentThread())), true)) {
             monitor.warn(EdgeEvent.Type.LINK_DOWN, "node-1", "lost {0} 'central'");
             monitor.info(EdgeEvent.Type.BACKUP, null, "saved");
         }
@@ -96,7 +96,7 @@ class MonitorTest {
             } catch (InterruptedException e) {
                 interrupted.complete(Thread.currentThread());
             }
-        }))) {
+        }), true)) {
             monitor.info(EdgeEvent.Type.BACKUP, null, "saved");
         }
         assertThat(interrupted.join().isAlive()).isFalse();
@@ -104,7 +104,7 @@ class MonitorTest {
 
     @Test
     void shouldDeriveHealthFromTheMostSevereCondition() {
-        try (Monitor monitor = new Monitor("shop", List.of())) {
+        try (Monitor monitor = new Monitor("shop", List.of(), true)) {
             monitor.setCondition("a", Impact.DEGRADED, ReasonCode.BLOCKED.because("slow"));
             assertThat(monitor.health()).hasToString("ready: slow");
             monitor.setCondition("b", Impact.NOT_READY, ReasonCode.BLOCKED.because("full"));

@@ -23,7 +23,7 @@ class NodeSampleTest {
         List<EdgeEvent> published = new CopyOnWriteArrayList<>();
         List<String> problems = new ArrayList<>();
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
-                Monitor monitor = new Monitor("shop", List.of(published::add))) {
+                Monitor monitor = new Monitor("shop", List.of(published::add), true)) {
             OperationalState state = OperationalState.of(Handles.server(redis.initialMaster()));
             NodeEvents events = new NodeEvents(monitor, "node-1");
             boolean low = false;

@@ -65,7 +65,7 @@ final class DataSection {
 
     private static int start(RedisProcesses servers, String binary) throws IOException, InterruptedException {
         return binary.equals(EMBEDDED)
-                ? servers.startEmbedded()
+                ? servers.startEmbedded("--enable-debug-command", "yes")
                 : servers.start(binary, "--enable-debug-command", "yes");
     }
 

@@ -42,24 +42,23 @@ final class RedisProcesses implements AutoCloseable {
 
     /** Starts the given server binary with additional options and returns its port. */
     int start(String binary, String... options) throws IOException, InterruptedException {
-        int port = freePort();
-        List<String> command = new ArrayList<>(List.of(binary, "--port", "" + port, "--bind", "127.0.0.1"));
-        command.addAll(List.of("--save", "", "--appendonly", "no"));
-        command.addAll(List.of(options));
-        return start(port, command);
+        return start(List.of(binary), options);
     }
 
     /**
-     * Starts an embedded node in a new JVM without flags, with additional {@code serve} options, and returns its port.
+     * Starts {@code clusterjar server} in a new JVM without flags, with additional options, and returns its port. Unlike
+     * {@code up}, that command records no requests.
      */
     int startEmbedded(String... options) throws IOException, InterruptedException {
-        int port = freePort();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = ChildJvms.join(ChildJvms.ownClassPath());
-        String main = "io.clusterjar.samples.Main";
-        List<String> command =
-                new ArrayList<>(List.of(java, "-cp", classes, main, "serve", "--standalone", "--port", "" + port));
-        command.add("--directory=data");
+        return start(List.of(java, "-cp", classes, io.clusterjar.cli.Main.class.getName(), "server"), options);
+    }
+
+    private int start(List<String> program, String... options) throws IOException {
+        int port = freePort();
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("--port", "" + port, "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
         command.addAll(List.of(options));
         return start(port, command);
     }

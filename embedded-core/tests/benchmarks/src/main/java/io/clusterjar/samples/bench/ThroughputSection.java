@@ -133,7 +133,7 @@ final class ThroughputSection {
     private void aof() throws IOException, InterruptedException {
         try (RedisProcesses servers = new RedisProcesses()) {
             Pair pair = new Pair(
-                    servers.startEmbedded("--config", "appendonly=yes"),
+                    servers.startEmbedded("--appendonly", "yes"),
                     servers.start(Servers.REDIS, "--appendonly", "yes"),
                     Servers.nameOf(Servers.REDIS));
             servers.awaitPongs();

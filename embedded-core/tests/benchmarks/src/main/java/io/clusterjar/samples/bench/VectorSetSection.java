@@ -71,7 +71,7 @@ final class VectorSetSection {
         try (RedisProcesses servers = new RedisProcesses()) {
             int redisPort = servers.start(Servers.REDIS);
             int ownPort = servers.startEmbedded(
-                    "--server-version=redis-8.8", "--modules=vectorset", "--config=vectorset-approximate-search=yes");
+                    "--server-version", "redis-8.8", "--modules", "vectorset", "--vectorset-approximate-search", "yes");
             servers.awaitPongs();
             try (Jedis own = RedisProcesses.connect(ownPort);
                     Jedis redis = RedisProcesses.connect(redisPort)) {
