@@ -171,6 +171,9 @@ public final class UpCommand implements Callable<Integer> {
         if (command.size() > (delimiter < 0 ? 0 : arguments.size() - delimiter - 1)) {
             throw new UnmatchedArgumentException(spec.commandLine(), command);
         }
+        if (delimiter >= 0 && command.isEmpty()) {
+            throw new UsageException("a command must follow --, as in 'clusterjar up -- mvn verify'");
+        }
         if (detach && !command.isEmpty()) {
             throw new UsageException("--detach cannot run a command; remove one of them");
         }

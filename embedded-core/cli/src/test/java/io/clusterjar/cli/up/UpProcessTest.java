@@ -163,6 +163,7 @@ class UpProcessTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            up --port 0 --                  | a command must follow --
             up --port 0 -- no-such-program  | cannot run 'no-such-program': no such program is on the PATH
             up --port 0 -- ./no-such-file   | cannot run './no-such-file': it is not an executable file
             up --port 0 mvn verify          | unexpected argument 'mvn'; to run a command, put it after --
