@@ -8,7 +8,7 @@ import io.clusterjar.internal.timeline.JsonLines;
 import io.clusterjar.internal.timeline.TestFailure;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
-import io.clusterjar.testing.ReleasedSurface;
+import io.clusterjar.testing.JsonFields;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -25,8 +25,8 @@ final class TimelineFields {
 
     private TimelineFields() {}
 
-    static ReleasedSurface current() {
-        ReleasedSurface fields = new ReleasedSurface();
+    static JsonFields current() {
+        JsonFields fields = new JsonFields();
         for (String line : (failover() + everyEventKind()).lines().toList()) {
             String kind = KIND.matcher(line).results().findFirst().orElseThrow().group(1);
             for (Matcher field = FIELD.matcher(line); field.find(); ) {

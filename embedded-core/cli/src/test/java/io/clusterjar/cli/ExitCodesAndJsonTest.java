@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.testing.FreePorts;
-import io.clusterjar.testing.ReleasedSurface;
+import io.clusterjar.testing.JsonFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +72,7 @@ class ExitCodesAndJsonTest {
             1 status
             """;
 
-    private final ReleasedSurface current = new ReleasedSurface();
+    private final JsonFields current = new JsonFields();
 
     @TempDir
     Path home;
