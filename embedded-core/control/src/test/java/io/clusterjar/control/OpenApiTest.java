@@ -7,9 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.control.ApiDocument.Operation;
 import io.clusterjar.testing.GeneratedPage;
-import io.clusterjar.testing.Repository;
+import io.clusterjar.testing.Manual;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,7 +106,7 @@ class OpenApiTest {
     }
 
     @Test
-    void shouldListEveryRouteOnceWhenDerived() throws IOException {
+    void shouldListEveryRouteOnceWhenDerived() {
         assertThat(document.operations().stream().map(Operation::toString))
                 .containsExactlyInAnyOrderElementsOf(Routes.all().stream()
                         .map(route -> route.method() + " " + route.path())
@@ -116,9 +115,10 @@ class OpenApiTest {
         assertThat(document.root().findValuesAsText("$ref"))
                 .allMatch(
                         reference -> document.root().at(reference.substring(1)).isObject());
-        String page = Files.readString(Repository.ROOT.resolve("docs/reference/control-api.md"));
-        assertThat(document.operations())
-                .allMatch(operation -> page.contains("`" + operation + "`"), "in the reference");
+        assertThat(Manual.page("docs/reference/control-api.md").find("`([A-Z]+ /v1/[^`?]*)`"))
+                .as("routes in the reference")
+                .hasSameElementsAs(
+                        document.operations().stream().map(Operation::toString).toList());
     }
 
     @Test

@@ -32,7 +32,8 @@ public final class TestSelection {
     private static final Pattern PROSE =
             Pattern.compile("([^/]+|samples/.*)\\.md|docs/.*|\\.github/.*|\\.editorconfig|\\.gitignore");
 
-    private static final String MANUAL_TEST = "io/clusterjar/docs/ManualTest.java";
+    /** The tests that read every page. */
+    private static final Pattern MANUAL_TESTS = Pattern.compile(".*/(\\w+In)?ManualTest\\.java");
 
     /** The architecture and compatibility tests, which read the sources or classes of other modules. */
     private static final Pattern GLOBAL_TESTS = Pattern.compile("io/clusterjar/(architecture|compatibility)/.*");
@@ -122,7 +123,7 @@ public final class TestSelection {
             return false;
         }
         return dependants.contains(project.directory())
-                || test.equals(MANUAL_TEST)
+                || MANUAL_TESTS.matcher(test).matches()
                 || (!changed.isEmpty() && GLOBAL_TESTS.matcher(test).matches())
                 || readsChangedPage(project, test);
     }

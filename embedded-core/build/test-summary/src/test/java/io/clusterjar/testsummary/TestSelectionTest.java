@@ -75,6 +75,13 @@ class TestSelectionTest {
     }
 
     @Test
+    void shouldSelectATestOfTheManualsNamesWhenAnyPageChanges() throws IOException {
+        write("lib/src/test/java/x/OptionsInManualTest.java", "");
+
+        assertThat(select("docs/guides/new page.md")).contains("others: checks,lib");
+    }
+
+    @Test
     void shouldSelectTheTestThatReadsAChangedPage() throws IOException {
         assertThat(select("docs/reference/options.md")).contains("others: checks,tool");
         assertThat(excluded("tool", "others")).containsExactly("x/OwnTest.java");
