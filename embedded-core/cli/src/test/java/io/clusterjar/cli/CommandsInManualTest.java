@@ -17,7 +17,8 @@ import picocli.CommandLine;
 class CommandsInManualTest {
     /** The options of other programs, and the directives of the server, that the manual shows on their own. */
     private static final Set<String> FOREIGN = Set.of(
-            "--enable-final-field-mutation", "--loadmodule", "--replicaof", "--sun-misc-unsafe-memory-access", "--write");
+            "--enable-final-field-mutation", "--loadmodule", "--replicaof",
+            "--sun-misc-unsafe-memory-access", "--write");
 
     /** The arguments of the tool, after its name at the start of a line or after its jar. */
     private static final String ARGUMENTS = "(?m)(?:^ *clusterjar|clusterjar\\.jar) ((?:[a-z]|--).*)";

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 class JavaNamesInManualTest {
     /** Words that look like clusterjar's Java API, but belong to another library, a tool or an example. */
     private static final Set<String> FOREIGN = Set.of("""
-            BackgroundJobServer CACHE_REDIS_NODES Container CounterTest DiskFree EdgeBackupOld EdgeEventsLost Enter
-            Esc ExecStop FILTER_EF F_FULLFSYNC GenericContainer HibernatePropertiesCustomizer HostAndPortMapper
-            JedisRedisStorageProvider Ms OutboxDepth RedisCluster.builder RedisClusterContainer RedisShardedCluster
-            ReplicationAge ReplicationLinkUp RollingUpdate Testcontainers TlsAdvancedConfiguration
+            ANY_REPLICA BackgroundJobServer CACHE_REDIS_NODES Container CounterTest DiskFree EdgeBackupOld
+            EdgeEventsLost Enter Esc ExecStop FILTER_EF F_FULLFSYNC GenericContainer HibernatePropertiesCustomizer
+            HostAndPortMapper JedisRedisStorageProvider Ms OutboxDepth RedisCluster.builder RedisClusterContainer
+            RedisShardedCluster ReplicationAge ReplicationLinkUp RollingUpdate Testcontainers TlsAdvancedConfiguration
             UnsupportedClassVersionError autoReconnect autoStartup case clearLocalCache clientOptions connect
             disconnectedBehavior execInContainer filterEf ftAggregateIteration ftAggregateIterator ftSearchIteration
             getBindPort getCachedMap getClientOptions getHost getIndexes getInfo getMappedPort getRedisURI isListening

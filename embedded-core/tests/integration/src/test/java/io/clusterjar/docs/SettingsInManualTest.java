@@ -52,11 +52,11 @@ class SettingsInManualTest {
 
     @Test
     void shouldShowOnlySpringPropertiesThatTheCodeReadsOrBinds() throws IOException {
-        String source = Files.readString(
-                Repository.ROOT.resolve("embedded-spring/src/main/java/io/clusterjar/spring/ClusterjarProperties.java"));
+        String source = Files.readString(Repository.ROOT.resolve(
+                "embedded-spring/src/main/java/io/clusterjar/spring/ClusterjarProperties.java"));
         String components = source.substring(source.indexOf("record ClusterjarProperties("), source.indexOf(") {"));
         Set<String> properties = new HashSet<>(LITERALS);
-        for (String component : components.split(",\\R")) {
+        for (String component : components.split(",\\R", -1)) {
             String name = component.substring(component.lastIndexOf(' ') + 1);
             properties.add("clusterjar." + name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
         }
