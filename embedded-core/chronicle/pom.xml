@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.clusterjar.chronicle</module.name>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <internal-docs.phase>package</internal-docs.phase>
     <chronicle-map.version>2026.1</chronicle-map.version>
     <test.jit.slow/>
   </properties>
@@ -93,7 +95,7 @@
             <configuration>
               <classpathScope>test</classpathScope>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>${chronicle.flags} -cp %classpath io.clusterjar.chronicle.PreparedClass &quot;${project.build.outputDirectory}&quot;</commandlineArgs>
+              <commandlineArgs>${chronicle.flags} -cp %classpath io.clusterjar.chronicle.internal.PreparedClass &quot;${project.build.outputDirectory}&quot;</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -17,11 +17,11 @@ import java.util.Optional;
  * Two clients can therefore be on different sides of a partition.
  *
  * <p>Use {@link #addresses()} as the seed nodes of a real client. Callers that use the same name share one view. A view
- * is thread-safe, ends with its deployment and need not be closed.
+ * is thread-safe, and ends with its deployment.
  *
  * @since 0.1.0
  */
-public final class ClientView implements Endpoint, AutoCloseable {
+public final class ClientView implements Endpoint {
     private final RedisDeployment deployment;
     private final ClientViews.View view;
     private final ViewPorts ports;
@@ -128,19 +128,6 @@ public final class ClientView implements Endpoint, AutoCloseable {
         }
         throw new ClusterjarException(deployment.name()
                 + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
-    }
-
-    /**
-     * Frees the ports of this view. Open connections stay open, and the next {@link RedisDeployment#clientView} call
-     * with this name creates a new view. Does nothing if the view or its deployment is already closed.
-     *
-     * @deprecated Remove the call: a view ends with its deployment.
-     * @since 0.1.0
-     */
-    @Deprecated(since = "0.1.0")
-    @Override
-    public void close() {
-        deployment.closeView(view);
     }
 
     @Override

@@ -65,16 +65,6 @@ public final class ClusterNode extends ServerNode {
         return server().replicationId();
     }
 
-    /**
-     * Same as {@link #replicationId}.
-     *
-     * @deprecated Use {@link #replicationId}.
-     */
-    @Deprecated(since = "0.1.0")
-    public String historyId() {
-        return replicationId();
-    }
-
     /** Returns the number of keys in all databases. */
     public long keyCount() {
         return server().keyCount();

@@ -97,16 +97,6 @@ public final class DeploymentSpec {
         return shape.replicasPerMaster();
     }
 
-    /**
-     * Same as {@link #replicas}.
-     *
-     * @deprecated Use {@link #replicas}.
-     */
-    @Deprecated(since = "0.1.0")
-    public int replicasPerMaster() {
-        return replicas();
-    }
-
     /** Returns the number of Redis nodes, excluding sentinels. */
     public int nodes() {
         return shape.nodes();

@@ -60,16 +60,6 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * Same as {@link #replicas}.
-     *
-     * @deprecated Use {@link #replicas}.
-     */
-    @Deprecated(since = "0.1.0")
-    public EmbeddedClusterBuilder replicasPerMaster(int replicas) {
-        return replicas(replicas);
-    }
-
-    /**
      * Starts nodes in cluster mode without forming a cluster. Each is a master with no slots and no peers. Form the
      * cluster with {@code redis-cli --cluster create}, or with {@code CLUSTER MEET}, {@code ADDSLOTS} and
      * {@code REPLICATE}, and wait with {@link Await#clusterOk}. {@link RedisDeployment#reset} separates the nodes

@@ -41,24 +41,14 @@ public final class EmbeddedRedis extends RedisDeployment {
         return nodeHandle(internal().topology().initialMaster());
     }
 
-    /**
-     * Same as {@link #initialMaster}.
-     *
-     * @deprecated Use {@link #initialMaster}.
-     */
-    @Deprecated(since = "0.1.0")
-    public ClusterNode master() {
-        return initialMaster();
-    }
-
     /** Returns the port of the {@linkplain #initialMaster initial master}. */
     public int port() {
-        return master().port();
+        return initialMaster().port();
     }
 
     /** Returns a new in-process client of the initial master. The caller must close it. */
     public LocalClient client() {
-        return master().client();
+        return initialMaster().client();
     }
 
     /**
@@ -66,7 +56,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
-        return master().client(user, password);
+        return initialMaster().client(user, password);
     }
 
     /**

@@ -156,14 +156,4 @@ public final class EmbeddedSentinel extends RedisDeployment {
     public ClusterNode masterNamed(String name) {
         return nodeHandle(internal().topology().masterNamed(Objects.requireNonNull(name, "name")));
     }
-
-    /**
-     * Same as {@link #masterNamed}.
-     *
-     * @deprecated Use {@link #masterNamed}.
-     */
-    @Deprecated(since = "0.1.0")
-    public ClusterNode masterOf(String name) {
-        return masterNamed(name);
-    }
 }

@@ -42,17 +42,6 @@ public final class HeldMessages implements MessageFault {
         fault.ifOpen(filter::drop);
     }
 
-    /**
-     * Discards the held messages.
-     *
-     * @deprecated Use {@link #discard()}.
-     * @since 0.1.0
-     */
-    @Deprecated(since = "0.1.0")
-    public void drop() {
-        discard();
-    }
-
     @Override
     public void close() {
         fault.close();

@@ -151,16 +151,6 @@ public final class Journal implements AutoCloseable {
         return log.dropped();
     }
 
-    /**
-     * Same as {@link #droppedCount}.
-     *
-     * @deprecated Use {@link #droppedCount}.
-     */
-    @Deprecated(since = "0.1.0")
-    public long forgotten() {
-        return droppedCount();
-    }
-
     /** Returns the deployment whose requests are recorded. */
     public RedisDeployment deployment() {
         return deployment;

@@ -94,16 +94,6 @@ public final class JournalEntry {
         return decodeAll(exchange.args());
     }
 
-    /**
-     * Same as {@link #arguments}.
-     *
-     * @deprecated Use {@link #arguments}.
-     */
-    @Deprecated(since = "0.1.0")
-    public List<String> words() {
-        return arguments();
-    }
-
     /** Returns the keys of the request, with the same limits as {@link #arguments}. */
     public List<String> keys() {
         return decodeAll(exchange.keys());

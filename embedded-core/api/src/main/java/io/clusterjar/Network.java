@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.NetworkFaults;
@@ -151,12 +152,12 @@ public final class Network {
 
     /** Selects what all servers send to all clients, including servers and client views that are added later. */
     public Link repliesToClients() {
-        return between(Selector.all(), Selector.Group.CLIENTS).oneWay();
+        return between(Selector.all(), Selectors.Group.CLIENTS).oneWay();
     }
 
     /** Selects what all clients send to all servers, including servers and client views that are added later. */
     public Link requestsFromClients() {
-        return between(Selector.Group.CLIENTS, Selector.all()).oneWay();
+        return between(Selectors.Group.CLIENTS, Selector.all()).oneWay();
     }
 
     /**
@@ -263,22 +264,6 @@ public final class Network {
          */
         public Link share(double share) {
             return with("share", share);
-        }
-
-        /**
-         * Restricts the links to these planes.
-         *
-         * @param planes one or more
-         * @deprecated Use {@link #on}.
-         * @since 0.1.0
-         */
-        @Deprecated(since = "0.1.0")
-        public Link planes(Plane... planes) {
-            Objects.requireNonNull(planes, "planes");
-            if (planes.length == 0) {
-                throw new IllegalArgumentException("planes=[] must name at least one plane");
-            }
-            return on(planes[0], planes);
         }
 
         /** Delays all traffic by {@code latency} of cluster time. */

@@ -117,13 +117,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return viewHandles.computeIfAbsent(view, added -> new ClientView(this, added));
     }
 
-    void closeView(ClientViews.View view) {
-        if (!internal.isClosed()) { // a closed deployment keeps listing its views
-            internal.views().remove(view);
-            viewHandles.remove(view);
-        }
-    }
-
     StableEndpoint stableEndpoint(String name) {
         return stableEndpoints.stream()
                 .filter(endpoint -> endpoint.name().equals(name))
@@ -344,16 +337,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public <T extends @Nullable Object> T queryAtomically(Supplier<T> query) {
         Objects.requireNonNull(query, "query");
         return internal.query(query);
-    }
-
-    /**
-     * Same as {@link #queryAtomically}.
-     *
-     * @deprecated Use {@link #queryAtomically}.
-     */
-    @Deprecated(since = "0.1.0")
-    public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
-        return queryAtomically(Objects.requireNonNull(question, "question"));
     }
 
     /** Returns the network, for injecting network faults. */

@@ -84,16 +84,6 @@ public final class Resharding implements Fault {
         cluster.timeline().note(description());
     }
 
-    /**
-     * Same as {@link #advanceTo}.
-     *
-     * @deprecated Use {@link #advanceTo}.
-     */
-    @Deprecated(since = "0.1.0")
-    public void goOn(ReshardStep next) {
-        advanceTo(next);
-    }
-
     private void performStep(ReshardStep to, ReshardStep last) {
         switch (to) {
             case OPENED -> slots.forEach(slot -> mover.open(slot, target));

@@ -50,16 +50,6 @@ public final class SentinelNode extends ServerNode {
                 .map(deployment()::nodeHandle);
     }
 
-    /**
-     * Same as {@link #masterNamed}.
-     *
-     * @deprecated Use {@link #masterNamed}.
-     */
-    @Deprecated(since = "0.1.0")
-    public Optional<ClusterNode> masterOf(String master) {
-        return masterNamed(master);
-    }
-
     /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */
     public long configEpochOf(String master) {
         return server().sentinel().configEpochOf(Objects.requireNonNull(master, "master"));

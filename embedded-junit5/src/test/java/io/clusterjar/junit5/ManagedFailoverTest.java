@@ -213,7 +213,7 @@ class ManagedFailoverTest {
         List<Invariant> invariants = new ArrayList<>(Invariants.all());
         invariants.add(Invariants.lostWritesAreExcused(CONTRACT));
         Simulation simulation = Simulation.of(managed())
-                .faults(FaultMix.standard().weight(FaultMix.Kind.RELOCATE, 3).weight(FaultMix.Kind.LOADING, 3))
+                .faults(FaultMix.standard().weight(FaultMix.Kind.ADDRESS, 3).weight(FaultMix.Kind.LOADING, 3))
                 .invariants(invariants)
                 .probes(Probe.reached("master-replaced"), Probe.reached("master-demoted"))
                 .workload(run -> {

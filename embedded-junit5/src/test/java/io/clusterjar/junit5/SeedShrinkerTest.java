@@ -70,7 +70,7 @@ class SeedShrinkerTest {
                 .contains("[the first runs]")
                 .contains("from 3 faults to those below")
                 .contains("The deployment was reduced from 3 masters with 1 replica each to 1 master without replicas.")
-                .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=3 by=")
+                .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=4 by=")
                 .containsPattern("  fault @\\d+ms\\+\\d+ms crash node-1\n")
                 .doesNotContain("pause");
     }

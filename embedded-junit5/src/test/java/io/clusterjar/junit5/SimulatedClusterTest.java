@@ -209,7 +209,7 @@ class SimulatedClusterTest {
         assertThat(failure.getMessage())
                 .startsWith("odd ==> expected: <1> but was: <0>\n")
                 .contains("seed 2 failed after 5s; reproduce with -Dclusterjar.seed=2 or CLUSTERJAR_SEED=2\n")
-                .contains("clusterjar-replay: v=3 by=")
+                .contains("clusterjar-replay: v=4 by=")
                 .contains("fault @100ms+50ms pause node-1")
                 .contains("node-1")
                 .contains("fault plan:");

@@ -10,14 +10,6 @@ public enum ClientDefaults {
     NONE,
 
     /**
-     * Same as {@link #FAST_FAILOVER}.
-     *
-     * @deprecated Use {@link #FAST_FAILOVER}.
-     */
-    @Deprecated(since = "0.1.0")
-    GENTLE,
-
-    /**
      * Settings for fast failover recovery, for tests that do not examine the client configuration. They have the lowest
      * property precedence:
      *

@@ -33,8 +33,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
             "spring.data.redis.password=${REDIS_PASSWORD_OF_PRODUCTION}"
         })
 @Import(ClientSettingsTest.WithPropertySource.class)
-@SuppressWarnings("deprecation") // The former name must have the same effect.
-@EmbeddedRedisCluster(clientDefaults = ClientDefaults.GENTLE)
+@EmbeddedRedisCluster(clientDefaults = ClientDefaults.FAST_FAILOVER)
 class ClientSettingsTest {
     @Autowired
     private DataRedisProperties properties;

@@ -119,9 +119,7 @@ public interface ApplicationWorkload extends Workload {
      * @throws IllegalArgumentException if it is enabled for a plain {@link Application}
      * @since 0.1.0
      */
-    default ApplicationWorkload webServer(boolean enabled) {
-        throw new UnsupportedOperationException("webServer needs a workload from ApplicationWorkload.of");
-    }
+    ApplicationWorkload webServer(boolean enabled);
 
     /**
      * Returns a copy that also runs the instances of another application, such as a worker. A workload can have 16 such
@@ -137,9 +135,7 @@ public interface ApplicationWorkload extends Workload {
      * @throws IllegalArgumentException if the name is taken or is no lower-case host name without dots
      * @since 0.1.0
      */
-    default ApplicationWorkload service(String name, ApplicationWorkload service) {
-        throw new UnsupportedOperationException("service needs a workload from ApplicationWorkload.of");
-    }
+    ApplicationWorkload service(String name, ApplicationWorkload service);
 
     /** Returns a copy that runs a scenario against the instances. */
     ApplicationWorkload scenario(Class<? extends Scenario> scenario);

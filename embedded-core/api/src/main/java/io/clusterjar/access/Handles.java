@@ -1,5 +1,8 @@
 package io.clusterjar.access;
 
+import java.util.Map;
+import io.clusterjar.internal.deployment.ClientViews;
+import io.clusterjar.ClientView;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
@@ -37,6 +40,13 @@ public final class Handles {
 
     public static NodeSettings settings(DeploymentBuilder<?> builder) {
         return (NodeSettings) SETTINGS.get(builder);
+    }
+
+    /** Frees the ports and the name of a client view. Its connections stay open. */
+    public static void removeView(RedisDeployment owner, ClientView handle) {
+        var view = (ClientViews.View) field(ClientView.class, "view", ClientViews.View.class).get(handle);
+        deployment(owner).views().remove(view);
+        ((Map<?, ?>) field(RedisDeployment.class, "viewHandles", Map.class).get(owner)).remove(view);
     }
 
     /** Returns true if {@code tls(..)} was called on the builder. */

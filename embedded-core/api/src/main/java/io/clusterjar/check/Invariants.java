@@ -121,17 +121,6 @@ public final class Invariants {
     }
 
     /**
-     * Same as {@link #replicasRankByOffset}.
-     *
-     * @return the invariant
-     * @deprecated Use {@link #replicasRankByOffset}.
-     */
-    @Deprecated(since = "0.1.0")
-    public static Invariant freshestStandsFirst() {
-        return replicasRankByOffset();
-    }
-
-    /**
      * {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} Its
      * name in reports is {@code freshest-stands-first}.
      *

@@ -26,17 +26,6 @@ public record Receipt(String node, long offsetBytes, String history, List<String
     }
 
     /**
-     * Creates a receipt from a node's current offset and replication ID. Call this immediately after the write.
-     *
-     * @param node the master that acknowledged the write
-     * @return the receipt
-     */
-    public static Receipt of(ClusterNode node) {
-        Objects.requireNonNull(node, "node");
-        return new Receipt(node.name(), node.replicationOffset(), node.replicationId());
-    }
-
-    /**
      * Creates a receipt without replica confirmations.
      *
      * @param node the name of the master

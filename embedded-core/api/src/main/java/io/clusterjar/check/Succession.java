@@ -11,8 +11,8 @@ import java.util.Objects;
  * @param successor the name of the promoted replica, or of the master itself after an empty restart
  * @param offsetBytes the successor's replication offset; 0 after an empty restart
  * @param history the successor's replication ID before the promotion, or empty if unknown
- * @param stoodStill how long the master was paused around the event, and thus unable to detect its isolation
- * @param byHand true for a manual failover, where the master may be healthy and the replica's data of any age
+ * @param pause how long the master was paused around the event, and thus unable to detect its isolation
+ * @param isManual true for a manual failover, where the master may be healthy and the replica's data of any age
  * @since 0.1.0
  */
 public record Succession(
@@ -21,32 +21,14 @@ public record Succession(
         String successor,
         long offsetBytes,
         String history,
-        Duration stoodStill,
-        boolean byHand) {
+        Duration pause,
+        boolean isManual) {
     /** Creates a succession. */
     public Succession {
         Objects.requireNonNull(history, "history");
         Objects.requireNonNull(master, "master");
-        Objects.requireNonNull(stoodStill, "stoodStill");
+        Objects.requireNonNull(pause, "pause");
         Objects.requireNonNull(successor, "successor");
-    }
-
-    /**
-     * Creates a succession that is not a manual failover.
-     *
-     * @param atNs the time of the event
-     * @param master the name of the replaced master
-     * @param successor the name of its successor
-     * @param offsetBytes the successor's replication offset
-     * @param history the successor's replication ID
-     * @param stoodStill how long the master was paused
-     * @deprecated Use {@link #promotion}, {@link #emptyRestart} or the canonical constructor.
-     * @since 0.1.0
-     */
-    @Deprecated(since = "0.1.0")
-    public Succession(
-            long atNs, String master, String successor, long offsetBytes, String history, Duration stoodStill) {
-        this(atNs, master, successor, offsetBytes, history, stoodStill, false);
     }
 
     /**
@@ -81,7 +63,7 @@ public record Succession(
      * @return the modified copy
      */
     public Succession withPause(Duration pause) {
-        return new Succession(atNs, master, successor, offsetBytes, history, pause, byHand);
+        return new Succession(atNs, master, successor, offsetBytes, history, pause, isManual);
     }
 
     /**
@@ -91,18 +73,7 @@ public record Succession(
      * @return the modified copy
      */
     public Succession withHistory(String id) {
-        return new Succession(atNs, master, successor, offsetBytes, id, stoodStill, byHand);
-    }
-
-    /**
-     * Same as {@link #asManual}.
-     *
-     * @return the modified copy
-     * @deprecated Use {@link #asManual}.
-     */
-    @Deprecated(since = "0.1.0")
-    public Succession orderedByHand() {
-        return asManual();
+        return new Succession(atNs, master, successor, offsetBytes, id, pause, isManual);
     }
 
     /**
@@ -111,49 +82,7 @@ public record Succession(
      * @since 0.1.0
      */
     public Succession asManual() {
-        return new Succession(atNs, master, successor, offsetBytes, history, stoodStill, true);
-    }
-
-    /**
-     * {@return how long the master was paused around the event} This is the component {@code stoodStill}.
-     *
-     * @since 0.1.0
-     */
-    public Duration pause() {
-        return stoodStill;
-    }
-
-    /**
-     * {@return true for a manual failover} This is the component {@code byHand}.
-     *
-     * @since 0.1.0
-     */
-    public boolean isManual() {
-        return byHand;
-    }
-
-    /**
-     * Same as {@link #pause}.
-     *
-     * @return the pause
-     * @deprecated Use {@link #pause}.
-     */
-    @Deprecated(since = "0.1.0")
-    @Override
-    public Duration stoodStill() {
-        return stoodStill;
-    }
-
-    /**
-     * Same as {@link #isManual}.
-     *
-     * @return true for a manual failover
-     * @deprecated Use {@link #isManual}.
-     */
-    @Deprecated(since = "0.1.0")
-    @Override
-    public boolean byHand() {
-        return byHand;
+        return new Succession(atNs, master, successor, offsetBytes, history, pause, true);
     }
 
     /** {@return true if the master restarted without its data} */

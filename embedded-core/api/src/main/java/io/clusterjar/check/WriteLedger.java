@@ -123,7 +123,7 @@ public final class WriteLedger {
         return Handles.deployment(deployment).query(() -> {
             for (ClusterNode node : deployment.nodes()) {
                 if (node.isRunning() && node.isMaster() && containsWrite(Handles.server(node), kind, key, argument)) {
-                    return Optional.of(Receipt.of(node));
+                    return Optional.of(new Receipt(node.name(), node.replicationOffset(), node.replicationId()));
                 }
             }
             return Optional.empty();

@@ -11,8 +11,8 @@ import java.util.Objects;
  * {@code cluster-fail}, {@code became-replica}, {@code slots-moved}, {@code election-scheduled},
  * {@code election-started}, {@code election-barred}, {@code elected}, {@code vote-granted},
  * {@code vote-denied-<reason>} (such as {@code vote-denied-stale-epoch}) and {@code manual-failover}. Each fault that
- * takes effect reports {@code fault-<name>}, such as {@code fault-isolate}, and also its old name, such as
- * {@code fault-cut}. Workloads report their own events with {@link Run#reached}.
+ * takes effect reports {@code fault-<name>}, such as {@code fault-isolate}. Workloads report their own events with
+ * {@link Run#reached}.
  *
  * <p>A simulated application reports {@code requests-overlapped} if two requests of its test were in progress at once,
  * and {@code fault-met-request} if a fault hit such a request or a call of an instance.

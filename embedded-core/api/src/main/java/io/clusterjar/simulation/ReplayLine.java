@@ -1,5 +1,7 @@
 package io.clusterjar.simulation;
 
+import java.util.stream.Collectors;
+import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
@@ -13,11 +15,12 @@ import java.util.Optional;
  * The single line, printed with each failure, that identifies a run for {@link Simulation#replay}.
  *
  * <pre>{@code
- * clusterjar-replay: v=3 by=0.1.0 spec=4f0d0f5f seed=42 duration=120000 size=3x1:1x100 plan=09d6... trace=77ab...
+ * clusterjar-replay: v=4 by=0.1.0 spec=4f0d0f5f seed=42 duration=120000 size=3x1:1x100 plan=09d6... trace=77ab...
  * }</pre>
  *
  * <p>The line includes the steps only if they differ from the plan that the simulation generates for the seed.
  *
+ * @param version the format version: 4, or 3 for an older line without steps, whose plan hash cannot be checked
  * @param by the clusterjar version that made the run
  * @param spec the hash of the deployment specification
  * @param seed the seed
@@ -29,6 +32,7 @@ import java.util.Optional;
  * @since 0.1.0
  */
 public record ReplayLine(
+        int version,
         String by,
         long spec,
         long seed,
@@ -48,7 +52,10 @@ public record ReplayLine(
     /** The prefix of every replay line. */
     public static final String PREFIX = "clusterjar-replay:";
 
-    private static final int VERSION = 3;
+    static final int VERSION = 4;
+
+    /** The version whose steps and plan hash use the old spelling of faults. */
+    private static final int OLD_VERSION = 3;
 
     /**
      * Parses a replay line, ignoring any text before {@link #PREFIX}.
@@ -72,25 +79,41 @@ public record ReplayLine(
             }
         }
         String version = fields.getOrDefault("v", "none");
-        if (!version.equals(Integer.toString(VERSION))) {
+        boolean isOld = version.equals(Integer.toString(OLD_VERSION));
+        if (!isOld && !version.equals(Integer.toString(VERSION))) {
             throw new IllegalArgumentException("line=" + text + " has format version " + version + ", expected "
-                    + VERSION + "; replay it with the clusterjar version that printed it");
+                    + OLD_VERSION + " or " + VERSION + "; replay it with the clusterjar version that printed it");
         }
         try {
+            long planHash = Long.parseUnsignedLong(requireField(fields, "plan", text), 16);
+            Optional<FaultPlan> steps = Optional.empty();
+            if (stepsAt >= 0) {
+                String stepsText = rest.substring(stepsAt + " steps=".length());
+                FaultPlan plan = FaultPlan.parse(stepsText);
+                steps = Optional.of(plan);
+                planHash = isOld && planHash == hashOf(stepsText) ? plan.hash() : planHash;
+            }
             return new ReplayLine(
+                    isOld && steps.isEmpty() ? OLD_VERSION : VERSION,
                     requireField(fields, "by", text),
                     Long.parseUnsignedLong(requireField(fields, "spec", text), 16),
                     Long.parseLong(requireField(fields, "seed", text)),
                     Duration.ofMillis(Long.parseLong(requireField(fields, "duration", text))),
                     requireField(fields, "size", text),
-                    Long.parseUnsignedLong(requireField(fields, "plan", text), 16),
+                    planHash,
                     Long.parseUnsignedLong(requireField(fields, "trace", text), 16),
-                    stepsAt < 0
-                            ? Optional.empty()
-                            : Optional.of(FaultPlan.parse(rest.substring(stepsAt + " steps=".length()))));
+                    steps);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("line=" + text + " contains an invalid number", e);
         }
+    }
+
+    /** Returns the hash of steps as they are written. */
+    private static long hashOf(String steps) {
+        return TextHash.of(FaultSyntax.split(steps, ";").stream()
+                .filter(step -> !step.isBlank())
+                .map(step -> step.strip() + "\n")
+                .collect(Collectors.joining()));
     }
 
     private static String requireField(Map<String, String> fields, String name, String text) {
@@ -107,7 +130,7 @@ public record ReplayLine(
                 Locale.ROOT,
                 "%s v=%d by=%s spec=%s seed=%d duration=%d size=%s plan=%s trace=%s%s",
                 PREFIX,
-                VERSION,
+                version,
                 by,
                 TextHash.hex(spec),
                 seed,

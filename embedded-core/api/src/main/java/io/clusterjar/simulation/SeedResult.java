@@ -45,25 +45,6 @@ public record SeedResult(
         Objects.requireNonNull(violation, "violation");
     }
 
-    /**
-     * Creates a result without a remark.
-     *
-     * @deprecated Use the canonical constructor.
-     * @since 0.1.0
-     */
-    @Deprecated(since = "0.1.0")
-    public SeedResult(
-            long seed,
-            FaultPlan plan,
-            Optional<InvariantViolation> violation,
-            Duration violatedAt,
-            String replayLine,
-            long traceHash,
-            Set<String> probes,
-            List<String> events) {
-        this(seed, plan, violation, violatedAt, replayLine, traceHash, probes, Optional.empty(), events);
-    }
-
     /** Returns true if the run had no violation. */
     public boolean passed() {
         return violation.isEmpty();

@@ -199,7 +199,6 @@ final class SeedRun implements Run, DeploymentListener {
     private void onInjected(FaultValue value, Fault fault) {
         if (fault.isActive()) { // inactive if the selector matched nothing
             reached("fault-" + value.type().name());
-            reached("fault-" + LegacySyntax.verb(value)); // existing programs require this name
         }
         planClients.addAll(value.clientNames());
     }

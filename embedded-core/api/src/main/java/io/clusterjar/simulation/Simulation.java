@@ -202,22 +202,6 @@ public final class Simulation {
     }
 
     /**
-     * Selects {@code count} consecutive seeds, starting with {@code first}.
-     *
-     * @param count 1 or more
-     * @deprecated Use {@link #seedRange}, which takes the last seed instead of a count.
-     * @since 0.1.0
-     */
-    @Deprecated(since = "0.1.0")
-    public Simulation seeds(long first, long count) {
-        if (count < 1 || first > Long.MAX_VALUE - (count - 1)) {
-            throw new IllegalArgumentException(
-                    "count=" + count + " must be 1 or more, and the seeds from first=" + first + " must fit a long");
-        }
-        return seedRange(first, first + (count - 1));
-    }
-
-    /**
      * Selects the seeds that {@link #run} runs.
      *
      * @param seeds numbers and ranges, such as {@code "7, 100..120"}; at most {@value Seeds#MAX_NAMED} seeds
@@ -365,7 +349,7 @@ public final class Simulation {
             throw new IllegalArgumentException("line=" + line + " was changed: its steps hash to plan="
                     + TextHash.hex(plan.hash()) + "; to run edited steps, use runSeed(seed, FaultPlan.parse(steps))");
         }
-        if (plan.hash() != parsed.planHash()) {
+        if (plan.hash() != parsed.planHash() && parsed.version() == ReplayLine.VERSION) {
             throw new IllegalArgumentException(
                     "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
                             + TextHash.hex(plan.hash()) + ReplayVersion.hint(parsed) + "\n" + plan);

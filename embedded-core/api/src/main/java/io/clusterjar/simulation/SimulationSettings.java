@@ -100,6 +100,7 @@ final class SimulationSettings implements Cloneable {
     ReplayLine replayLine(long seed, FaultPlan plan, long trace) {
         boolean generatedFromSeed = plan(seed).equals(plan);
         return new ReplayLine(
+                ReplayLine.VERSION,
                 ReplayVersion.current(),
                 specHash(),
                 seed,

@@ -192,7 +192,6 @@ class LossCheckerTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void shouldExcuseAWriteOfAnyAgeWhenTheFailoverWasManual() {
         add("a", 100, "m", 10);
         members();
@@ -200,9 +199,7 @@ class LossCheckerTest {
         Succession manual = automatic.asManual();
 
         assertThat(report(CONTRACT, manual).verdict().isPass()).isTrue();
-        assertThat(automatic.orderedByHand()).isEqualTo(manual);
-        assertThat(List.of(manual.isManual(), manual.byHand())).containsOnly(true);
-        assertThat(List.of(manual.pause(), manual.stoodStill())).containsOnly(Duration.ofSeconds(1));
+        assertThat(manual.pause()).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test

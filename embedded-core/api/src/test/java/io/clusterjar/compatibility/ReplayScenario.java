@@ -35,7 +35,7 @@ enum ReplayScenario {
     /** The kinds that the standard mix omits. */
     CLUSTER_WITH_OPTIONAL_FAULTS(
             cluster(ServerVersion.REDIS_7_2),
-            FaultMix.of(Kind.REQUESTS, Kind.SLICE, Kind.CLOSE, Kind.IDLE, Kind.RELOCATE, Kind.LOADING));
+            FaultMix.of(Kind.REQUEST, Kind.SLICE, Kind.CLOSE_AFTER, Kind.DROP_IDLE, Kind.ADDRESS, Kind.LOADING));
 
     private static final String EXPLICIT_PLAN = "@1000+6000 cut node-1 rest; @9000+3000 crash node-2";
 

@@ -38,7 +38,7 @@ class AtomicMigrationSimulationTest {
                         .masters(3)
                         .replicas(1)
                         .nodeTimeout(NODE_TIMEOUT))
-                .faults(FaultMix.of(Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATION)
+                .faults(FaultMix.of(Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATE)
                         .perMinute(12))
                 .workload(run -> {
                     new WritesBesideNodes().start(run);

@@ -121,7 +121,7 @@ class ClientFaultsInPlansTest {
     @Test
     void shouldDegradeEachLinkOnceWhenSidesOverlap() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
-            FaultSpec.parse("lossy node-1,node-3 node-1 probability=0.5").inject(cluster);
+            PlanSteps.inject(cluster, "lossy node-1,node-3 node-1 probability=0.5");
             assertThat(cluster.faults())
                     .singleElement()
                     .asString()
@@ -129,7 +129,7 @@ class ClientFaultsInPlansTest {
                     .contains("node-3");
 
             cluster.healAll();
-            FaultSpec.parse("lossy all all probability=0.5").inject(cluster);
+            PlanSteps.inject(cluster, "lossy all all probability=0.5");
             assertThat(cluster.faults()).hasSize(3);
         }
     }
@@ -140,8 +140,7 @@ class ClientFaultsInPlansTest {
             SimulatedClient inside = SimulatedClient.of(cluster, "inside");
             inside.set("k", "v");
 
-            FaultSpec.parse("slow master(k),client(inside) rest latency=200000 jitter=0")
-                    .inject(cluster);
+            PlanSteps.inject(cluster, "slow master(k),client(inside) rest latency=200000 jitter=0");
             Instant before = cluster.clock().now();
             inside.get("k");
 
@@ -155,9 +154,8 @@ class ClientFaultsInPlansTest {
             ClusterNode only = cluster.node(0);
             only.execute("CLUSTER", "DELSLOTSRANGE", "0", "16383");
 
-            assertThat(Selector.masterOf("k").bind(cluster)).isEmpty();
-            assertThat(Selector.replicaOf("k").bind(cluster)).isEmpty();
-            assertThat(FaultSpec.parse("crash master(k)").inject(cluster).isActive())
+            assertThat(PlanSteps.inject(cluster, "crash replica(k)").isActive()).isFalse();
+            assertThat(PlanSteps.inject(cluster, "crash master(k)").isActive())
                     .isFalse();
         }
     }

@@ -90,8 +90,8 @@ class RequestFaultsInPlansTest {
     @Timeout(value = 1, unit = TimeUnit.DAYS) // allows any number of seeds
     void shouldHoldEveryInvariantWhenRequestsAreInTheMix() {
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(5)))
-                .faults(FaultMix.of(FaultMix.Kind.REQUESTS, FaultMix.Kind.PAIR, FaultMix.Kind.PAUSE)
-                        .weight(FaultMix.Kind.REQUESTS, 8)
+                .faults(FaultMix.of(FaultMix.Kind.REQUEST, FaultMix.Kind.PAIR, FaultMix.Kind.PAUSE)
+                        .weight(FaultMix.Kind.REQUEST, 8)
                         .perMinute(40))
                 .duration(Duration.ofSeconds(60))
                 .workload(new BusyClients())

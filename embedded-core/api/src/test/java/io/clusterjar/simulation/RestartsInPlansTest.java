@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies the plan steps {@code relocate}, {@code reassign} and {@code loading}. */
 class RestartsInPlansTest {
     private static final FaultMix MIX = FaultMix.standard()
-            .weight(FaultMix.Kind.RELOCATE, 30)
+            .weight(FaultMix.Kind.ADDRESS, 30)
             .weight(FaultMix.Kind.LOADING, 30)
             .perMinute(20);
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 1);
@@ -37,14 +37,12 @@ class RestartsInPlansTest {
                 "loading replica(key) cause=FULL_SYNC"
             })
     void shouldInjectAndHealWhenParsedFromText(String text) {
-        FaultSpec spec = FaultSpec.parse(text);
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             List<String> addresses = cluster.addresses();
 
-            Fault fault = spec.inject(cluster);
+            Fault fault = PlanSteps.inject(cluster, text);
 
-            assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
             assertThat(cluster.faults()).isNotEmpty();
             cluster.clock().advance(Duration.ofSeconds(3));
             fault.close();

@@ -214,7 +214,7 @@ class SimulationMisuseTest {
         String line =
                 simulation.runSeed(1, FaultPlan.parse("@1+10 crash node-1")).replayLine();
 
-        assertThatThrownBy(() -> simulation.replay(line.replace("@1+10", "@1+11")))
+        assertThatThrownBy(() -> simulation.replay(line.replace("+10ms", "+11ms")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("was changed")
                 .hasMessageContaining("runSeed(seed, FaultPlan.parse(steps))");

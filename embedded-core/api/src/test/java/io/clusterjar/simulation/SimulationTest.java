@@ -58,12 +58,12 @@ class SimulationTest {
         "failover node-4, true",
         "ring masters, false",
         "ring all, true",
-        "slow all rest latency=1, true",
-        "messages all node-2 types=PING action=HOLD, true"
+        "latency all rest latency=1us, true",
+        "hold-messages all node-2 types=ping, true"
     })
     void shouldReachTheProbeOfAFaultOnlyWhenItAffectedANode(String fault, boolean affected) {
         SeedResult result = Simulation.of(sixNodes())
-                .faults(FaultPlan.parse("@100+100 " + fault))
+                .faults(FaultPlan.parse("@100ms+100ms " + fault))
                 .duration(Duration.ofSeconds(1))
                 .runSeed(1);
 

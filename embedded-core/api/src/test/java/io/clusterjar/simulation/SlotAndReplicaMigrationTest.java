@@ -52,7 +52,7 @@ class SlotAndReplicaMigrationTest {
     void shouldAgreeOnSlotOwnersWhenSlotsMigrateUnderFaults() {
         simulation(
                         1,
-                        FaultMix.of(Kind.MOVE, Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATION)
+                        FaultMix.of(Kind.MOVE, Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATE)
                                 .perMinute(24))
                 .probes(Probe.reached("slots-moved"), Probe.reached("elected"))
                 .run()

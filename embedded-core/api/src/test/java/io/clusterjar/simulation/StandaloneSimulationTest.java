@@ -34,11 +34,11 @@ class StandaloneSimulationTest {
     void shouldHoldEveryInvariantUnderTheStandardMix(int replicas) {
         SimulationResult result = simulation(replicas)
                 .seedRange(1, 8)
-                .probes(Probe.reached("fault-crash"), Probe.reached("fault-slow"), Probe.reached("fault-disk"))
+                .probes(Probe.reached("fault-crash"), Probe.reached("fault-latency"), Probe.reached("fault-slow-disk"))
                 .run();
 
         result.assertPassed();
-        assertThat(result.coverage()).doesNotContainKeys("fault-failover", "fault-messages");
+        assertThat(result.coverage()).doesNotContainKeys("fault-failover", "fault-hold-messages", "fault-drop-messages", "fault-duplicate-messages");
     }
 
     @Test

@@ -23,13 +23,13 @@ class StreamFaultsInPlansTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "slice all rest bytes=3 gap=1 way=one",
-                "close node-1 rest bytes=0 share=0.5 planes=CLIENT",
-                "idle node-1 client(shop) timeout=60000",
-                "slow node-1 rest latency=5 jitter=0 share=0.25 way=one"
+                "slice all rest maxBytes=3 oneWay=true",
+                "close-after node-1 rest bytes=0 planes=client share=0.5",
+                "drop-idle node-1 client(shop) timeout=60s",
+                "latency node-1 rest latency=0.005ms oneWay=true share=0.25"
             })
     void shouldPrintTheSameTextWhenAStepIsParsed(String text) {
-        assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
+        assertThat(FaultSpec.parse(text)).hasToString(text);
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ class ValkeyFailoverSimulationTest {
                         .masters(3)
                         .replicas(replicas)
                         .nodeTimeout(Duration.ofSeconds(2)))
-                .faults(FaultMix.of(Kind.MOVE, Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATION)
+                .faults(FaultMix.of(Kind.MOVE, Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATE)
                         .perMinute(24))
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.all())

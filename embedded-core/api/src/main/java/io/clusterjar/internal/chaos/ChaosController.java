@@ -1,5 +1,7 @@
 package io.clusterjar.internal.chaos;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
@@ -10,7 +12,6 @@ import io.clusterjar.internal.fault.NodeFaults;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.app.AppInstance;
-import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -106,7 +107,7 @@ public final class ChaosController {
             }
             Optional<String> problem = fault.selectors().stream()
                     .flatMap(selector -> SelectorText.singles(selector).stream())
-                    .filter(single -> single instanceof Selector.Nodes || single instanceof Selector.Proxy)
+                    .filter(single -> single instanceof Selectors.Nodes || single instanceof Selectors.Proxy)
                     .filter(single -> !names.contains(single.toString()))
                     .findFirst()
                     .map(missing -> missing + " does not exist; the deployment has " + names)
@@ -142,7 +143,7 @@ public final class ChaosController {
     /** Returns the fault with each named node replaced. */
     private static FaultValue mapNodes(FaultValue fault, UnaryOperator<Selector> mapper) {
         return fault.withSelectors(selector -> SelectorText.union(SelectorText.singles(selector).stream()
-                .map(single -> single instanceof Selector.Nodes ? mapper.apply(single) : single)
+                .map(single -> single instanceof Selectors.Nodes ? mapper.apply(single) : single)
                 .toList()));
     }
 

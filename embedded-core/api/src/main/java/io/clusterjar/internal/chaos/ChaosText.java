@@ -2,7 +2,6 @@ package io.clusterjar.internal.chaos;
 
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.simulation.plan.MixNames;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -19,8 +18,8 @@ final class ChaosText {
     static String attributes(ChaosSpec spec, FaultPlan plan) {
         long seed = spec.seed();
         String faults = spec.faults() instanceof FaultMix mix && plan.steps().size() > MAX_PRINTED_STEPS
-                ? MixNames.format(mix)
-                : plan.steps().stream().map(FaultStep::toString).collect(Collectors.joining("; "));
+                ? mix.toString()
+                : plan.inOneLine();
         return "seed = " + seed + (seed == (int) seed ? "" : "L")
                 + ", duration = \"" + Durations.format(spec.duration())
                 + "\", speed = "

@@ -1,5 +1,7 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -11,7 +13,6 @@ import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.app.SqlFaults;
-import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -102,7 +103,7 @@ public final class FaultInjector {
         Selector b = fault.has("b") ? fault.selector("b") : Selector.rest();
         boolean isLink = fault.type().target() == Target.LINKS;
         boolean allLinks = a == Selector.all() && b == Selector.rest() && !fault.isSet("oneWay");
-        boolean allClients = List.of(a, b).containsAll(List.of(Selector.all(), Selector.Group.CLIENTS));
+        boolean allClients = List.of(a, b).containsAll(List.of(Selector.all(), Selectors.Group.CLIENTS));
         if (isLink && (allLinks || allClients)) {
             return network.link(fault);
         }
@@ -151,7 +152,7 @@ public final class FaultInjector {
     }
 
     private @Nullable Fault requests(FaultValue fault) {
-        if (fault.selector("nodes") == Selector.Group.DATABASE) {
+        if (fault.selector("nodes") == Selectors.Group.DATABASE) {
             SqlFaults faults = attribute("nodes", targets::database).faults();
             if (fault.has("client")) {
                 attribute("client", () -> targets.endpoints(Selector.client(fault.text("client"))));
@@ -235,7 +236,7 @@ public final class FaultInjector {
             return servers(fault, "node", filter);
         }
         List<Selector> nodes = SelectorText.parts(fault.selector("node")).stream()
-                .filter(part -> !(part instanceof Selector.Client))
+                .filter(part -> !(part instanceof Selectors.Client))
                 .toList();
         return nodes.isEmpty() ? List.of() : servers(fault.with("node", SelectorText.union(nodes)), "node", filter);
     }

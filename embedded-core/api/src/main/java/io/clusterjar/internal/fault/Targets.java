@@ -1,11 +1,12 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.simulation.app.AppDatabase;
-import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
@@ -33,16 +34,16 @@ public record Targets(Deployment deployment, boolean step) {
             return Selector.parse(endpoint);
         }
         String name = publicName(endpoint);
-        return name.equals(ActiveFault.ALL_CLIENTS) ? Selector.Group.CLIENTS : Selector.client(name);
+        return name.equals(ActiveFault.ALL_CLIENTS) ? Selectors.Group.CLIENTS : Selector.client(name);
     }
 
     /** Returns the endpoints of a selector that consists of names. */
     static List<String> named(Selector selector) {
         List<String> names = new ArrayList<>();
         for (Selector single : SelectorText.singles(selector)) {
-            if (single == Selector.Group.CLIENTS) {
+            if (single == Selectors.Group.CLIENTS) {
                 names.add(ViewPorts.endpoint(ActiveFault.ALL_CLIENTS));
-            } else if (single instanceof Selector.Client client) {
+            } else if (single instanceof Selectors.Client client) {
                 names.add(ViewPorts.endpoint(client.name()));
             } else {
                 names.add(single.toString());
@@ -64,13 +65,13 @@ public record Targets(Deployment deployment, boolean step) {
     public List<String> endpoints(Selector selector) {
         List<String> found = new ArrayList<>();
         for (Selector part : SelectorText.parts(selector)) {
-            if (part instanceof Selector.Client client) {
+            if (part instanceof Selectors.Client client) {
                 requireView(client.name());
-            } else if (part == Selector.Group.DATABASE) {
+            } else if (part == Selectors.Group.DATABASE) {
                 var unused = database();
             }
             found.addAll(
-                    part instanceof Selector.Client || part == Selector.Group.CLIENTS || part == Selector.Group.DATABASE
+                    part instanceof Selectors.Client || part == Selectors.Group.CLIENTS || part == Selectors.Group.DATABASE
                             ? named(part)
                             : serversOf(part).stream().map(Server::name).toList());
         }
@@ -113,14 +114,14 @@ public record Targets(Deployment deployment, boolean step) {
     }
 
     private List<Server> serversOf(Selector part) {
-        if (part instanceof Selector.MasterOf master) {
+        if (part instanceof Selectors.MasterOf master) {
             return masterOf(master.key()).stream().toList();
-        } else if (part instanceof Selector.ReplicaOf replica) {
+        } else if (part instanceof Selectors.ReplicaOf replica) {
             return masterOf(replica.key()).stream()
                     .flatMap(master -> deployment.replicasOf(master).stream())
                     .limit(1)
                     .toList();
-        } else if (part instanceof Selector.Group group) {
+        } else if (part instanceof Selectors.Group group) {
             return switch (group) {
                 case MINORITY -> minority();
                 case MASTERS -> deployment.masters();
@@ -136,7 +137,7 @@ public record Targets(Deployment deployment, boolean step) {
             Optional<Server> server = deployment.servers().stream()
                     .filter(candidate -> candidate.name().equals(name))
                     .findFirst();
-            if (server.isEmpty() && !(step && part instanceof Selector.Sentinels)) {
+            if (server.isEmpty() && !(step && part instanceof Selectors.Sentinels)) {
                 throw new IllegalArgumentException(name + " does not exist; the deployment has "
                         + deployment.servers().stream().map(Server::name).toList());
             }

@@ -1,7 +1,7 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.internal.fault.spec.LegacySyntax;
 import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
-import io.clusterjar.internal.simulation.plan.MixNames;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,10 +16,10 @@ import java.util.Objects;
  * An immutable generator of fault plans. For each seed it picks faults at a given rate, by weighted kind.
  *
  * <pre>{@code
- * FaultMix.standard().perMinute(12).weight(Kind.CRASH, 0).weight(Kind.SLOW, 20)
+ * FaultMix.standard().perMinute(12).weight(Kind.CRASH, 0).weight(Kind.LATENCY, 20)
  * }</pre>
  *
- * <p>The text form lists the differences from a named mix: {@code standard perMinute=12.0 crash=0 slow=20}.
+ * <p>The text form lists the differences from a named mix: {@code standard perMinute=12.0 crash=0 latency=20}.
  *
  * <p>Faults that stop nodes (crashes, pauses and disk failures) are skipped if they would leave no majority of the
  * nodes or of the initial masters running. Partitions may still remove the quorum temporarily.
@@ -47,10 +47,10 @@ public final class FaultMix implements FaultSource {
     /** A kind of generated fault. A kind with weight 4 occurs twice as often as one with weight 2. */
     public enum Kind {
         /** Isolates fewer than half of the nodes from all other nodes and clients. */
-        ISOLATION(4),
+        ISOLATE(4),
         /** Splits the nodes into two groups, on some or all planes, in one or both directions. */
         HALVES(2),
-        /** Like {@link #ISOLATION}, with random planes, direction and cut mode. */
+        /** Like {@link #ISOLATE}, with random planes, direction and cut mode. */
         CUT(2),
         /** Partitions two nodes from each other. */
         PAIR(2),
@@ -63,11 +63,11 @@ public final class FaultMix implements FaultSource {
         /** Makes links alternate between up and down. */
         FLAKY(2),
         /** Adds packet loss. */
-        LOSSY(2),
+        LOSS(2),
         /** Adds latency. */
-        SLOW(2),
+        LATENCY(2),
         /** Limits bandwidth. */
-        NARROW(2),
+        BANDWIDTH(2),
         /** Crashes a process or cuts its power, then restarts it. */
         CRASH(4),
         /** Pauses a process. */
@@ -89,15 +89,15 @@ public final class FaultMix implements FaultSource {
         /** Replaces a replica with an empty node. */
         WIPE(1),
         /** Rejects or delays requests, or drops a connection or crashes a node during one. Off by default. */
-        REQUESTS(0),
+        REQUEST(0),
         /** Delivers the data of client connections in small pieces. Off by default. */
         SLICE(0),
         /** Closes client connections after a number of bytes. Off by default. */
-        CLOSE(0),
+        CLOSE_AFTER(0),
         /** Silently drops idle client connections. Off by default. */
-        IDLE(0),
+        DROP_IDLE(0),
         /** Restarts a node at a new address, and later at its original one. Off by default. */
-        RELOCATE(0),
+        ADDRESS(0),
         /** Holds a node in {@code LOADING} after a restart or in a full synchronisation. Off by default. */
         LOADING(0),
         /**
@@ -244,7 +244,7 @@ public final class FaultMix implements FaultSource {
     }
 
     /**
-     * Parses the text form. A kind may also have the name of its fault, such as {@code latency} for {@code slow}.
+     * Parses the text form. The old names of kinds are also accepted, such as {@code slow} for {@code latency}.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
@@ -274,12 +274,12 @@ public final class FaultMix implements FaultSource {
 
     private static Kind kind(String name) {
         for (Kind kind : Kind.values()) {
-            if (kind.toString().equals(name) || MixNames.of(kind).equals(name)) {
+            if (kind.toString().equals(LegacySyntax.mixKind(name))) {
                 return kind;
             }
         }
         throw new IllegalArgumentException("kind=" + name + " must be " + RATE_OPTION + " or one of "
-                + Arrays.stream(Kind.values()).map(MixNames::of).toList());
+                + List.of(Kind.values()));
     }
 
     /**

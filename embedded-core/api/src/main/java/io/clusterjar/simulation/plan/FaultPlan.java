@@ -57,8 +57,7 @@ public final class FaultPlan implements FaultSource {
      */
     public static FaultPlan parse(String text) {
         Objects.requireNonNull(text, "text");
-        return of(text.replaceFirst("^\ufeff", "")
-                .lines()
+        return of(text.lines()
                 .filter(line -> !line.strip().startsWith("#"))
                 .flatMap(line -> FaultSyntax.split(line, ";").stream())
                 .map(String::trim)
@@ -120,8 +119,8 @@ public final class FaultPlan implements FaultSource {
         for (FaultStep step : steps) {
             FaultValue fault = FaultValue.of(step.fault());
             if (fault.selectors().stream()
-                    .allMatch(side -> side.within(topology).isPresent())) {
-                fault = fault.withSelectors(side -> side.within(topology).orElseThrow());
+                    .allMatch(side -> TopologyCheck.within(side, topology).isPresent())) {
+                fault = fault.withSelectors(side -> TopologyCheck.within(side, topology).orElseThrow());
                 if (TopologyCheck.problem(fault, topology).isEmpty()) {
                     remaining.add(new FaultStep(step.at(), step.lasting(), fault.spec()));
                 }
@@ -130,9 +129,9 @@ public final class FaultPlan implements FaultSource {
         return of(remaining);
     }
 
-    /** Returns a 64-bit hash of the steps, which is the same in every release. */
+    /** Returns a 64-bit hash of the text form. */
     public long hash() {
-        return TextHash.of(steps.stream().map(step -> step.stableText() + "\n").collect(Collectors.joining()));
+        return TextHash.of(toString());
     }
 
     @Override
@@ -142,12 +141,9 @@ public final class FaultPlan implements FaultSource {
         return this;
     }
 
-    /**
-     * Returns the steps as a replay line contains them: separated by semicolons, and in the old spelling
-     * where it can express them. {@link #toString} returns the current spelling.
-     */
+    /** Returns the text form with semicolons between the steps, as a replay line contains it. */
     public String inOneLine() {
-        return steps.stream().map(FaultStep::stableText).collect(Collectors.joining("; "));
+        return steps.stream().map(FaultStep::toString).collect(Collectors.joining("; "));
     }
 
     @Override

@@ -45,8 +45,7 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
         }
         try {
             FaultSpec fault = FaultSpec.parse(words[1]);
-            boolean old = !(fault instanceof GeneralSpec)
-                    && words[1].split("\\s", 2)[0].equalsIgnoreCase(LegacySyntax.verb(FaultValue.of(fault)));
+            boolean old = LegacySyntax.hasOldVerb(words[1]);
             return new FaultStep(
                     time("start", words[0].substring(1, plus), old),
                     time("length", words[0].substring(plus + 1), old),
@@ -62,16 +61,6 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
                     name + "=" + text + " needs a unit, such as " + text + "s or " + text + "ms");
         }
         return Durations.parse(name, LegacySyntax.withUnit(text, "ms"));
-    }
-
-    /** Returns the text in replay lines and hashes: the old spelling, if the fault has one. */
-    String stableText() {
-        if (fault instanceof GeneralSpec) {
-            return toString();
-        }
-        String old = "@" + at.toMillis() + "+" + lasting.toMillis() + " " + LegacySyntax.format(FaultValue.of(fault));
-        boolean quoteIsOpen = FaultSyntax.split(old + ";" + old, ";").size() < 2; // it would swallow the next step
-        return quoteIsOpen ? toString() : old;
     }
 
     @Override

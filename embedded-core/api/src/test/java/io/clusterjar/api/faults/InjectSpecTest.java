@@ -59,7 +59,6 @@ class InjectSpecTest {
         assertThat(inject("hold-messages")).isInstanceOf(HeldMessages.class);
         assertThat(inject("drop-messages")).isInstanceOf(MessageFault.class);
         assertThat(inject("request reply=ok")).isInstanceOf(RequestFault.class);
-        assertThat(FaultSpec.parse("hold-messages").inject(cluster)).isInstanceOf(HeldMessages.class);
     }
 
     @ParameterizedTest
@@ -130,7 +129,6 @@ class InjectSpecTest {
         cluster.removeNode(cluster.node("node-4"));
         ClusterNode last = cluster.node("node-6");
 
-        assertThat(Selector.parse("node-6").bind(cluster)).containsExactly(last);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.chaos(FaultPlan.parse("@0s+1s pause node-4")))
                 .withMessageContaining("node-4 does not exist");

@@ -2,6 +2,10 @@ package io.clusterjar.internal.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.io.IOException;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
@@ -98,14 +102,17 @@ class DeploymentTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void shouldKeepHandleOfViewWhenItIsClosedAfterItsDeployment() {
-        EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
-        ClientView view = redis.clientView("shop");
-        redis.close();
+    void shouldFreeThePortsAndTheNameWhenAViewIsRemoved() throws IOException {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+            ClientView view = redis.clientView("shop");
+            String host = redis.initialMaster().host();
+            int port = view.portOf(redis.initialMaster());
+            new Socket(host, port).close();
 
-        view.close();
+            Handles.removeView(redis, view);
 
-        assertThat(redis.clientViews()).singleElement().isSameAs(view);
+            assertThatThrownBy(() -> new Socket(host, port).close()).isInstanceOf(ConnectException.class);
+            assertThat(redis.clientView("shop")).isNotSameAs(view);
+        }
     }
 }

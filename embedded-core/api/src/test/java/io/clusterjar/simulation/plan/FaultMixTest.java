@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.clusterjar.ActiveFault;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-@SuppressWarnings("deprecation") // a mix still generates the released records
 class FaultMixTest {
     private static final Topology SIX = new Topology(3, 1, 15_000);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
@@ -30,9 +30,9 @@ class FaultMixTest {
             for (FaultStep step :
                     FaultMix.standard().plan(seed, topology, hours).steps()) {
                 if (step.at().compareTo(TEN_MINUTES) < 0) {
-                    first.merge(step.fault().verb(), 1, Integer::sum);
+                    first.merge(family(step), 1, Integer::sum);
                 } else if (step.at().compareTo(hours.minus(TEN_MINUTES)) >= 0) {
-                    last.merge(step.fault().verb(), 1, Integer::sum);
+                    last.merge(family(step), 1, Integer::sum);
                 }
             }
         }
@@ -42,21 +42,26 @@ class FaultMixTest {
                 assertThat((double) count / first.get(verb)).as(verb).isCloseTo(1, within(0.2)));
     }
 
+    /** Returns the kind, with one name for all message faults and one for all disk faults, as a mix selects them. */
+    private static String family(FaultStep step) {
+        return step.fault().faultKind().name().replaceFirst(".*_(MESSAGES|DISK)", "$1").replace("FAIL_FSYNC", "DISK");
+    }
+
     @Test
     void shouldGenerateFaultsByWeight() {
-        FaultMix mix = FaultMix.of(FaultMix.Kind.CRASH, FaultMix.Kind.LOSSY).weight(FaultMix.Kind.LOSSY, 3);
+        FaultMix mix = FaultMix.of(FaultMix.Kind.CRASH, FaultMix.Kind.LOSS).weight(FaultMix.Kind.LOSS, 3);
         int crashes = 0;
         int lossy = 0;
         for (long seed = 0; seed < 200; seed++) {
             for (FaultStep step : mix.plan(seed, SIX, TEN_MINUTES).steps()) {
-                crashes += step.fault() instanceof FaultSpec.Crash ? 1 : 0;
-                lossy += step.fault() instanceof FaultSpec.WeakLink ? 1 : 0;
+                crashes += step.fault().faultKind() == ActiveFault.Kind.CRASH ? 1 : 0;
+                lossy += step.fault().faultKind() == ActiveFault.Kind.LOSS ? 1 : 0;
             }
         }
 
         assertThat(lossy).isGreaterThan(2 * crashes);
         assertThat(crashes).isPositive();
-        assertThat(mix.weight(FaultMix.Kind.LOSSY, 0)
+        assertThat(mix.weight(FaultMix.Kind.LOSS, 0)
                         .weight(FaultMix.Kind.CRASH, 0)
                         .plan(1, SIX, TEN_MINUTES))
                 .isEqualTo(FaultPlan.NONE);
@@ -70,7 +75,7 @@ class FaultMixTest {
                 assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES)).isEqualTo(FaultPlan.NONE);
                 continue;
             }
-            assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind.compareTo(FaultMix.Kind.REQUESTS) < 0);
+            assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind.compareTo(FaultMix.Kind.REQUEST) < 0);
             assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES).steps())
                     .as("%s", kind)
                     .isNotEmpty();
@@ -78,7 +83,7 @@ class FaultMixTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"standard", "standard perMinute=12.0", "standard perMinute=0.5 slow=20 crash=0"})
+    @CsvSource({"standard", "standard perMinute=12.0", "standard perMinute=0.5 latency=20 crash=0"})
     @Tag("long")
     void shouldRoundTripThroughText(String text) {
         assertThat(FaultMix.parse(text)).hasToString(text).isEqualTo(FaultSource.parse(text));

@@ -101,27 +101,15 @@ class FaultSpecTest {
     @Test
     void shouldHaveOneHashAndReplayTextWhenTheSpellingDiffers() {
         FaultPlan current =
-                FaultPlan.parse("\ufeff@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
+                FaultPlan.parse("@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
 
         assertThat(current.inOneLine())
-                .isEqualTo("@5000+30000 slow node-1 rest latency=200000 jitter=0; @60s+1s tcp-retries retries=3");
-        assertThat(FaultPlan.parse(current.inOneLine()).hash()).isEqualTo(current.hash());
+                .isEqualTo("@5s+30s latency node-1 rest latency=200ms; @60s+1s tcp-retries retries=3");
+        assertThat(FaultPlan.parse("@5000+30000 slow node-1 rest latency=200000; @60s+1s tcp-retries retries=3").hash()).isEqualTo(current.hash());
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void shouldEqualTheReleasedRecordWhenOneCanHoldTheFault() {
-        Weakness slow = new Weakness.Restricted(new Weakness.Slow(Duration.ofMillis(2), Duration.ZERO), 0.5, true);
-        FaultSpec record = new FaultSpec.WeakLink(Selector.all(), Selector.rest(), slow);
-
-        assertThat(FaultSpec.parse("latency latency=2ms share=0.5 oneWay=true")).isEqualTo(record);
-        assertThat(record.verb() + " " + slow.text()).isEqualTo("slow latency=2000 jitter=0 share=0.5 way=one");
-        assertThat(FaultSpec.parse("flaky up=1.5ms down=1s")).hasToString("flaky all rest up=1.5ms down=1s");
-    }
-
-    @Test
-    void shouldAcceptTheNamesOfFaultsInAMix() {
-        assertThat(FaultMix.parse("standard latency=9 drop-idle=3"))
-                .isEqualTo(FaultMix.parse("standard slow=9 idle=3"));
+    void shouldPrintTheNamesOfFaultsWhenAMixHasOldNames() {
+        assertThat(FaultMix.parse("standard slow=9 idle=3")).hasToString("standard latency=9 drop-idle=3");
     }
 }

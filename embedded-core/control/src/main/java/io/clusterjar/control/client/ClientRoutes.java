@@ -1,5 +1,6 @@
 package io.clusterjar.control.client;
 
+import io.clusterjar.access.Handles;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.clusterjar.ActiveFault;
@@ -302,10 +303,9 @@ public final class ClientRoutes {
         return new ClientDeleted(view.name(), session.actions().add(new ClientOperations.Delete(view)));
     }
 
-    @SuppressWarnings("deprecation") // tests need not close a view, but a server must free its ports
     private static void remove(Session session, ClientView view) {
         Writers.of(session).delete(view);
-        view.close();
+        Handles.removeView(session.deployment(), view);
     }
 
     private static void checkKey(@Nullable String key) {

@@ -102,7 +102,7 @@ public final class ChaosRoutes {
             }
             for (FaultStep step : plan.steps()) {
                 FaultRequest.requireAllowed("text", FaultValue.of(step.fault()));
-                step.fault().clientNames().forEach(name -> session.client("text", name));
+                FaultValue.of(step.fault()).clientNames().forEach(name -> session.client("text", name));
             }
         }
         String text =

@@ -1,5 +1,7 @@
 package io.clusterjar.control.fault;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClientView;
 import io.clusterjar.Endpoint;
@@ -45,7 +47,7 @@ final class FaultRequest {
         requireAllowed(field("name"), fault);
         Map<String, List<Endpoint>> named = new HashMap<>();
         fault.arguments().forEach((name, value) -> {
-            List<Selector> parts = value instanceof Selector selector ? singles(selector) : List.of();
+            List<Selector> parts = value instanceof Selector selector ? SelectorText.singles(selector) : List.of();
             List<Endpoint> endpoints = parts.stream()
                     .flatMap(part -> endpoint(field(name), part).stream())
                     .toList();
@@ -178,9 +180,9 @@ final class FaultRequest {
     /** Converts the name, ID or address of an endpoint, or a selector of the text form such as {@code masters}. */
     private Selector selector(String field, String name) {
         if (name.equals(ActiveFault.ALL_CLIENTS)) {
-            return Selector.Group.CLIENTS;
+            return Selectors.Group.CLIENTS;
         }
-        boolean isGroup = Stream.of(Selector.Group.values())
+        boolean isGroup = Stream.of(Selectors.Group.values())
                         .anyMatch(group -> group.toString().equals(name))
                 && session.clientViews().stream().noneMatch(view -> view.name().equals(name));
         if (isGroup || name.endsWith(")")) {
@@ -190,29 +192,14 @@ final class FaultRequest {
         return endpoint instanceof ClientView ? Selector.client(name) : Selector.parse(endpoint.name());
     }
 
-    private static List<Selector> singles(Selector selector) {
-        if (selector instanceof Selector.Several several) {
-            return several.parts().stream()
-                    .flatMap(part -> singles(part).stream())
-                    .toList();
-        } else if (selector instanceof Selector.Nodes nodes) {
-            return nodes.indices().stream().map(index -> Selector.nodes(index)).toList();
-        }
-        return selector instanceof Selector.Sentinels sentinels
-                ? sentinels.indices().stream()
-                        .map(index -> Selector.sentinels(index))
-                        .toList()
-                : List.of(selector);
-    }
-
     /** Returns the endpoint that a selector names, or empty for one that selects by role. */
     private Optional<Endpoint> endpoint(String field, Selector single) {
-        if (single instanceof Selector.Client client) {
+        if (single instanceof Selectors.Client client) {
             return Optional.of(session.client(field, client.name()));
         }
-        boolean isName = single instanceof Selector.Nodes
-                || single instanceof Selector.Sentinels
-                || single instanceof Selector.Proxy;
+        boolean isName = single instanceof Selectors.Nodes
+                || single instanceof Selectors.Sentinels
+                || single instanceof Selectors.Proxy;
         return isName ? Optional.of(session.server(field, single.toString())) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.control.fault;
 
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
@@ -157,7 +158,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         boolean oneWay = fault.isSet("oneWay");
         if (sides.equals(List.of(Selector.all(), Selector.rest())) && !oneWay) {
             return Optional.of(narrow(NETWORK.call("allLinks"), false));
-        } else if (sides.containsAll(List.of(Selector.all(), Selector.Group.CLIENTS)) && oneWay) {
+        } else if (sides.containsAll(List.of(Selector.all(), Selectors.Group.CLIENTS)) && oneWay) {
             return Optional.of(narrow(
                     NETWORK.call(sides.get(0) == Selector.all() ? "repliesToClients" : "requestsFromClients"), false));
         } else if (named.containsKey("a") && sides.get(1) == Selector.rest()) {

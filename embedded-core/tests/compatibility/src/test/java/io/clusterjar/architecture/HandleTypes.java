@@ -24,6 +24,7 @@ final class HandleTypes {
             "Cut",
             "FaultMix",
             "FaultPlan",
+            "FaultSpec",
             "History",
             "Pending",
             "LossReport",
@@ -32,9 +33,6 @@ final class HandleTypes {
             "RedisError",
             "Receipt",
             "Verdict");
-
-    /** The released methods of values that name a handle, as {@code Type.method}. Overrides are included. */
-    private static final Set<String> RELEASED_METHODS = Set.of("FaultSpec.inject", "Selector.bind", "Receipt.of");
 
     private HandleTypes() {}
 
@@ -66,7 +64,7 @@ final class HandleTypes {
     private static boolean namesAny(JavaClass type, Set<JavaClass> handles) {
         return type.getAllClassesSelfIsAssignableTo().stream().anyMatch(handles::contains)
                 || type.getMembers().stream()
-                        .filter(member -> !isPrivateCode(member) && !isReleased(member))
+                        .filter(member -> !isPrivateCode(member))
                         .flatMap(member -> member.getAllInvolvedRawTypes().stream())
                         .anyMatch(handles::contains);
     }
@@ -74,10 +72,5 @@ final class HandleTypes {
     private static boolean isPrivateCode(JavaMember member) {
         return member.getModifiers().contains(JavaModifier.PRIVATE)
                 && !member.getOwner().getFields().contains(member);
-    }
-
-    private static boolean isReleased(JavaMember member) {
-        return member.getOwner().getAllClassesSelfIsAssignableTo().stream()
-                .anyMatch(owner -> RELEASED_METHODS.contains(owner.getSimpleName() + "." + member.getName()));
     }
 }

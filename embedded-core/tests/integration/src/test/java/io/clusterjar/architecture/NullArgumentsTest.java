@@ -33,7 +33,6 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
-import io.clusterjar.simulation.plan.Weakness;
 import io.clusterjar.testing.PublicTypes;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedType;
@@ -69,7 +68,6 @@ import org.junit.jupiter.api.TestInstance;
  * Checks that every public method and constructor rejects null for a non-nullable parameter, and names the parameter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("deprecation") // deprecated types need samples too
 class NullArgumentsTest {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(1).replicas(1).startStepped(1);
@@ -118,7 +116,6 @@ class NullArgumentsTest {
             Map.entry(FaultSpec.class, FaultSpec.parse("pause node-1")),
             Map.entry(FaultPlan.class, FaultPlan.NONE),
             Map.entry(Topology.class, new Topology(3, 1, 1000)),
-            Map.entry(Weakness.class, new Weakness.Slow(Duration.ZERO, Duration.ZERO)),
             Map.entry(LossContract.class, LossContract.of(Duration.ofSeconds(1))),
             Map.entry(Optional.class, Optional.empty()),
             Map.entry(

@@ -38,7 +38,6 @@ class BuilderOptionsTest {
     void shouldListEveryPublicMethod(Class<?> builder) throws IOException {
         List<String> signatures = Arrays.stream(builder.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
-                .filter(method -> !method.isAnnotationPresent(Deprecated.class))
                 .map(method -> "`" + signature(method) + "`")
                 .toList();
 

@@ -20,7 +20,7 @@ public record OptionalPart(int newestTestedJdk, String checkClass, String checkM
             "install",
             "clusterjar-agent cannot simulate applications on");
     public static final OptionalPart CHRONICLE =
-            new OptionalPart(25, "io.clusterjar.chronicle.JvmFlags", "checkJdk", "Chronicle storage does not work on");
+            new OptionalPart(25, "io.clusterjar.chronicle.internal.JvmFlags", "checkJdk", "Chronicle storage does not work on");
 
     /** Skips the calling test if the part refuses an untested JDK. For tests that use the part in another JVM. */
     public void assumeAvailable() {

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.fault.spec;
 
+import java.util.Set;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.RedisError;
 import io.clusterjar.internal.fault.spec.FaultSyntax.Words;
@@ -10,10 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The old spelling, with other verbs and without units. Plans may still use it, and replay lines and plan
- * hashes contain it. It is frozen: a new kind of fault or a new parameter needs no change here.
+ * The reader of the old spelling, with other verbs and without units. Saved plans and replay lines of version 3 contain
+ * it, and nothing writes it. A new kind of fault or a new parameter needs no change here.
  */
 public final class LegacySyntax {
+    private static final Set<String> VERBS = Set.of(("cut ring bridge slow lossy flaky narrow slice close idle crash pause skew"
+                    + " drift messages disk requests relocate reassign loading failover config move wipe")
+            .split(" "));
     private static final Parameter WAY = Parameter.choice("way", new String[] {"one", "both"}, "");
     private static final Parameter CRASH_MODE = Parameter.choice("mode", new String[] {"process", "power-loss"}, "");
     private static final Parameter DISK_KIND =
@@ -23,7 +27,25 @@ public final class LegacySyntax {
 
     private LegacySyntax() {}
 
-    // ---- reading
+    /** Returns true if the fault starts with an old verb. The times of its step then need no unit. */
+    public static boolean hasOldVerb(String fault) {
+        return VERBS.contains(fault.split("\\s", 2)[0].toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the current name for the name of a kind in a mix. */
+    public static String mixKind(String name) {
+        return switch (name) {
+            case "isolation" -> "isolate";
+            case "lossy" -> "loss";
+            case "slow" -> "latency";
+            case "narrow" -> "bandwidth";
+            case "requests" -> "request";
+            case "close" -> "close-after";
+            case "idle" -> "drop-idle";
+            case "relocate" -> "address";
+            default -> name;
+        };
+    }
 
     /** Rewrites old verbs, option names and bare numbers. Leaves the current spelling unchanged. */
     static void upgrade(Words words) {
@@ -140,94 +162,5 @@ public final class LegacySyntax {
             options.put(current, value);
         }
         return kind;
-    }
-
-    // ---- writing
-
-    /** Returns the old verb, or the name of a kind that had none. */
-    public static String verb(FaultValue fault) {
-        return switch (fault.kind()) {
-            case PARTITION, ISOLATE -> "cut";
-            case LATENCY -> "slow";
-            case LOSS -> "lossy";
-            case BANDWIDTH -> "narrow";
-            case CLOSE_AFTER -> "close";
-            case DROP_IDLE -> "idle";
-            case HOLD_MESSAGES, DROP_MESSAGES, DUPLICATE_MESSAGES -> "messages";
-            case FAIL_FSYNC, FULL_DISK, SLOW_DISK -> "disk";
-            case REQUEST -> "requests";
-            case ADDRESS -> fault.has("successor") ? "reassign" : "relocate";
-            default -> fault.type().name();
-        };
-    }
-
-    /** Formats a fault that the old spelling can express. */
-    public static String format(FaultValue fault) {
-        String targets = fault.selectors().stream().map(side -> " " + side).collect(Collectors.joining());
-        String planes = ifSet(fault, "planes", "planes");
-        return verb(fault)
-                + targets
-                + switch (fault.type().target()) {
-                    case PARTITION ->
-                        (fault.kind() == Kind.ISOLATE ? " rest" : "")
-                                + planes
-                                + way(fault)
-                                + ifSet(fault, "mode", "mode");
-                    case LINKS -> options(fault) + planes;
-                    default -> options(fault);
-                };
-    }
-
-    /** Formats the options except the planes, each after a space. */
-    public static String options(FaultValue fault) {
-        String own =
-                switch (fault.kind()) {
-                    case LATENCY ->
-                        " latency=" + fault.duration("latency").toNanos() / 1000 + " jitter="
-                                + fault.duration("jitter").toNanos() / 1000;
-                    case BANDWIDTH -> option(fault, "bytes", "bytesPerSecond");
-                    case SLICE -> option(fault, "bytes", "maxBytes") + option(fault, "gap", "gap");
-                    case CRASH -> fault.isSet("powerLoss") ? " mode=POWER_LOSS" : "";
-                    case SKEW -> option(fault, "by", "offset");
-                    case HOLD_MESSAGES, DROP_MESSAGES, DUPLICATE_MESSAGES ->
-                        option(fault, "types", "types") + " action="
-                                + fault.kind().name().replace("_MESSAGES", "");
-                    case FAIL_FSYNC, FULL_DISK, SLOW_DISK ->
-                        " kind=" + fault.kind().name().replace("_DISK", "") + ifSet(fault, "by", "duration");
-                    case REQUEST ->
-                        ifSet(fault, "command", "commands")
-                                + ifSet(fault, "key", "key")
-                                + ifSet(fault, "nth", "nth")
-                                + sameNames(fault);
-                    case ADDRESS -> ifSet(fault, "old", "oldAddress");
-                    case FAILOVER ->
-                        fault.isSet("mode") ? " mode=" + fault.text("mode").toUpperCase(Locale.ROOT) : "";
-                    case CONFIG -> " " + fault.text("name") + "=" + fault.text("value");
-                    default -> sameNames(fault);
-                };
-        return own + ifSet(fault, "share", "share") + way(fault);
-    }
-
-    private static String sameNames(FaultValue fault) {
-        return fault.type().ownParameters().stream()
-                .filter(parameter -> !parameter.isPositional())
-                .map(parameter -> ifSet(fault, parameter.name(), parameter.name()))
-                .collect(Collectors.joining());
-    }
-
-    private static String way(FaultValue fault) {
-        return fault.isSet("oneWay") ? " way=one" : "";
-    }
-
-    private static String ifSet(FaultValue fault, String old, String name) {
-        return fault.isSet(name) ? option(fault, old, name) : "";
-    }
-
-    private static String option(FaultValue fault, String old, String name) {
-        Object value = fault.get(name, Object.class);
-        if (value instanceof List<?> values) {
-            value = values.stream().map(Object::toString).collect(Collectors.joining(","));
-        }
-        return " " + old + "=" + (value instanceof Duration time ? (Object) time.toMillis() : value);
     }
 }

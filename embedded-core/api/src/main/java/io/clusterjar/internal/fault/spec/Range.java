@@ -1,6 +1,5 @@
 package io.clusterjar.internal.fault.spec;
 
-import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 
@@ -84,19 +83,19 @@ record Range(String text, Rule rule, double min, double max) {
             case LOOPBACK -> value.toString().matches("127(\\." + OCTET + "){3}") && !value.equals("127.0.0.0");
             case NOT_REST -> value != Selector.rest();
             case NODES -> isNodes((Selector) value);
-            case RECEIVERS -> value == Selector.Group.DATABASE || isNodes((Selector) value);
+            case RECEIVERS -> value == Selectors.Group.DATABASE || isNodes((Selector) value);
             case PROCESSES ->
                 value != Selector.rest()
-                        && !SelectorText.parts((Selector) value).contains(Selector.Group.CLIENTS)
-                        && !SelectorText.parts((Selector) value).contains(Selector.Group.DATABASE);
+                        && !SelectorText.parts((Selector) value).contains(Selectors.Group.CLIENTS)
+                        && !SelectorText.parts((Selector) value).contains(Selectors.Group.DATABASE);
             case INSTANCES ->
-                value == Selector.Group.CLIENTS
-                        || SelectorText.parts((Selector) value).stream().allMatch(Selector.Client.class::isInstance);
+                value == Selectors.Group.CLIENTS
+                        || SelectorText.parts((Selector) value).stream().allMatch(Selectors.Client.class::isInstance);
             case REPLICAS ->
                 isNodes((Selector) value)
                         && value != Selector.masters()
                         && value != Selector.minority()
-                        && !(value instanceof Selector.MasterOf);
+                        && !(value instanceof Selectors.MasterOf);
         };
     }
 
@@ -107,9 +106,9 @@ record Range(String text, Rule rule, double min, double max) {
     private static boolean isNodes(Selector selector) {
         for (Selector part : SelectorText.parts(selector)) {
             if (part == Selector.rest()
-                    || part == Selector.Group.CLIENTS
-                    || part == Selector.Group.DATABASE
-                    || part instanceof Selector.Client) {
+                    || part == Selectors.Group.CLIENTS
+                    || part == Selectors.Group.DATABASE
+                    || part instanceof Selectors.Client) {
                 return false;
             }
         }

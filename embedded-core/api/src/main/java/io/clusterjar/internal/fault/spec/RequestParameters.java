@@ -96,7 +96,7 @@ public final class RequestParameters {
             throw new FaultArgumentException(
                     "effect", "an effect is missing; give one of " + effects.subList(0, effects.size() - 1));
         }
-        if (fault.selector("nodes") == Selector.Group.DATABASE) {
+        if (fault.selector("nodes") == Selectors.Group.DATABASE) {
             checkDatabase(fault);
         }
     }

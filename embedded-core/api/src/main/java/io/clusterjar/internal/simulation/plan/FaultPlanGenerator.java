@@ -1,5 +1,6 @@
 package io.clusterjar.internal.simulation.plan;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.CutMode;
@@ -126,7 +127,7 @@ public final class FaultPlanGenerator {
 
     private void generateStep(FaultMix.Kind kind, long atMs, long lengthMs) {
         switch (kind) {
-            case ISOLATION -> add(atMs, lengthMs, FaultValue.of(Kind.ISOLATE, "a", randomMinority()));
+            case ISOLATE -> add(atMs, lengthMs, FaultValue.of(Kind.ISOLATE, "a", randomMinority()));
             case HALVES -> addHalves(atMs, lengthMs);
             case CUT -> add(atMs, lengthMs, randomCut(FaultValue.of(Kind.ISOLATE, "a", randomMinority())));
             case PAIR -> addPair(atMs, lengthMs);
@@ -135,13 +136,13 @@ public final class FaultPlanGenerator {
             case BRIDGE -> addBridge(atMs, lengthMs);
             case FLAKY ->
                 add(atMs, lengthMs, link(Kind.FLAKY, "up", randomMillis(200, 4000), "down", randomMillis(100, 3000)));
-            case LOSSY -> add(atMs, lengthMs, link(Kind.LOSS, "probability", random.nextInt(40) / 100.0));
-            case SLOW ->
+            case LOSS -> add(atMs, lengthMs, link(Kind.LOSS, "probability", random.nextInt(40) / 100.0));
+            case LATENCY ->
                 add(
                         atMs,
                         lengthMs,
                         link(Kind.LATENCY, "latency", randomMillis(1, 500), "jitter", randomMillis(1, 1000)));
-            case NARROW -> add(atMs, lengthMs, link(Kind.BANDWIDTH, "bytesPerSecond", bytesPerSecond()));
+            case BANDWIDTH -> add(atMs, lengthMs, link(Kind.BANDWIDTH, "bytesPerSecond", bytesPerSecond()));
             case CRASH -> addStop(atMs, lengthMs, Kind.CRASH, "powerLoss", random.nextInt(2) == 1);
             case PAUSE -> addStop(atMs, lengthMs, Kind.PAUSE);
             case SKEW ->
@@ -159,8 +160,8 @@ public final class FaultPlanGenerator {
                 add(atMs, lengthMs, FaultValue.of(Kind.MOVE, "node", target, "from", random.nextInt(Slots.COUNT)));
             }
             case WIPE -> addStop(atMs, lengthMs, Kind.WIPE); // no effect unless the node is then a replica
-            case REQUESTS -> addRequestFault(atMs, lengthMs);
-            case RELOCATE ->
+            case REQUEST -> addRequestFault(atMs, lengthMs);
+            case ADDRESS ->
                 addStop(
                         atMs,
                         lengthMs,
@@ -169,8 +170,8 @@ public final class FaultPlanGenerator {
             case SLICE ->
                 addStreamFault(
                         atMs, lengthMs, Kind.SLICE, "maxBytes", 1 + random.nextInt(64), "gap", randomMillis(1, 5));
-            case CLOSE -> addStreamFault(atMs, lengthMs, Kind.CLOSE_AFTER, "bytes", random.nextInt(4096));
-            case IDLE -> {
+            case CLOSE_AFTER -> addStreamFault(atMs, lengthMs, Kind.CLOSE_AFTER, "bytes", random.nextInt(4096));
+            case DROP_IDLE -> {
                 Duration timeout = Duration.ofMillis(1 + (long) (random.nextDouble() * lengthMs / 2));
                 addStreamFault(atMs, lengthMs, Kind.DROP_IDLE, "timeout", timeout);
             }

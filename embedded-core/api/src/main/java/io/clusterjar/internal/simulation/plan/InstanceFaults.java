@@ -1,5 +1,6 @@
 package io.clusterjar.internal.simulation.plan;
 
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.CutMode;
 import io.clusterjar.Moment;
@@ -85,8 +86,8 @@ final class InstanceFaults {
 
     /** Delays or cuts the links between the database and one instance or all. */
     FaultValue databaseNetwork() {
-        Selector database = Selector.Group.DATABASE;
-        Selector others = random.nextInt(2) == 0 ? Selector.Group.CLIENTS : Selector.client(instance());
+        Selector database = Selectors.Group.DATABASE;
+        Selector others = random.nextInt(2) == 0 ? Selectors.Group.CLIENTS : Selector.client(instance());
         if (random.nextInt(2) == 0) {
             return FaultValue.of(
                     Kind.LATENCY, "a", database, "b", others, "latency", millisUpTo(200), "jitter", millisUpTo(500));
@@ -100,7 +101,7 @@ final class InstanceFaults {
         return FaultValue.of(
                         Kind.REQUEST,
                         "nodes",
-                        Selector.Group.DATABASE,
+                        Selectors.Group.DATABASE,
                         "commands",
                         List.of("COMMIT"),
                         "drop",
@@ -132,7 +133,7 @@ final class InstanceFaults {
         int nth = random.nextInt(3) == 0 ? 2 + random.nextInt(3) : 1;
         return FaultValue.ofNode(
                 Kind.CALL,
-                Selector.Group.CLIENTS,
+                Selectors.Group.CLIENTS,
                 "action",
                 action.argument(),
                 "seed",

@@ -1,5 +1,7 @@
 package io.clusterjar.internal.simulation.plan;
 
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.CallAction;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -36,7 +38,7 @@ public final class TopologyCheck {
     public static Optional<String> instanceProblem(FaultValue fault, List<String> instances) {
         if (instances.isEmpty()
                 && fault.selectors().stream()
-                        .anyMatch(selector -> SelectorText.parts(selector).contains(Selector.Group.DATABASE))) {
+                        .anyMatch(selector -> SelectorText.parts(selector).contains(Selectors.Group.DATABASE))) {
             return Optional.of(AppDatabase.NEEDS_APPLICATION);
         } else if (instances.isEmpty() && fault.kind() == Kind.CALL) {
             return Optional.of("call needs a simulation of an application; for other clients, use request");
@@ -57,8 +59,8 @@ public final class TopologyCheck {
                 && count(fault.selector("node").and(fault.selector("successor")), topology) < 2) {
             return Optional.of(fault + " has no effect: it needs two different nodes");
         } else if (fault.has("swapWith")
-                && fault.selector("node") instanceof Selector.Nodes first
-                && fault.selector("swapWith") instanceof Selector.Nodes second
+                && fault.selector("node") instanceof Selectors.Nodes first
+                && fault.selector("swapWith") instanceof Selectors.Nodes second
                 && (first.indices().size() != second.indices().size()
                         || !Collections.disjoint(first.indices(), second.indices()))) {
             return Optional.of(fault + " has no effect: it needs two separate groups of the same size");
@@ -72,25 +74,25 @@ public final class TopologyCheck {
 
     /** Returns the most servers that a selector can match. */
     private static int count(Selector selector, Topology topology) {
-        return selector instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
+        return selector instanceof Selectors.Nodes named ? named.indices().size() : topology.servers();
     }
 
     public static Optional<String> problem(Selector selector, Topology topology) {
-        if (selector instanceof Selector.Several several) {
+        if (selector instanceof Selectors.Several several) {
             return several.parts().stream()
                     .flatMap(part -> problem(part, topology).stream())
                     .findFirst();
-        } else if (selector instanceof Selector.Nodes nodes) {
+        } else if (selector instanceof Selectors.Nodes nodes) {
             return firstFrom(nodes.indices(), topology.nodes())
                     .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
                             + (topology.nodes() == 1
                                     ? "only node-1"
                                     : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
-        } else if (selector instanceof Selector.Sentinels sentinels) {
+        } else if (selector instanceof Selectors.Sentinels sentinels) {
             return firstFrom(sentinels.indices(), topology.sentinels())
                     .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
                             + topology.sentinels());
-        } else if ((selector == Selector.replicas() || selector instanceof Selector.ReplicaOf)
+        } else if ((selector == Selector.replicas() || selector instanceof Selectors.ReplicaOf)
                 && topology.replicasPerMaster() == 0) {
             return Optional.of(selector + " matches nothing: the deployment has no replicas");
         } else if (selector == Selector.sentinels() && topology.sentinels() == 0) {

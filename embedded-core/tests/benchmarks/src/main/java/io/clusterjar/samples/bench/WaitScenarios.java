@@ -59,9 +59,8 @@ final class WaitScenarios {
         return builder(masters).start();
     }
 
-    @SuppressWarnings("deprecation") // A baseline may predate replicas(int).
     private static EmbeddedClusterBuilder builder(int masters) {
-        return EmbeddedCluster.builder().masters(masters).replicasPerMaster(1);
+        return EmbeddedCluster.builder().masters(masters).replicas(1);
     }
 
     private void start() {

@@ -1,4 +1,4 @@
-package io.clusterjar.chronicle;
+package io.clusterjar.chronicle.internal;
 
 import io.clusterjar.engine.port.disk.BlobStore;
 import io.clusterjar.engine.port.disk.BlobStoreProvider;

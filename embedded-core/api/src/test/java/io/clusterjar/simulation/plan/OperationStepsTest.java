@@ -3,6 +3,7 @@ package io.clusterjar.simulation.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.simulation.PlanSteps;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operator actions in fault plans: manual failover, configuration change, slot migration and node replacement. */
-class OrderTest {
+class OperationStepsTest {
     private static EmbeddedCluster cluster() {
         return EmbeddedCluster.builder()
                 .masters(3)
@@ -26,21 +27,21 @@ class OrderTest {
     }
 
     private static Fault inject(EmbeddedCluster cluster, String fault) {
-        return FaultSpec.parse(fault).inject(cluster);
+        return PlanSteps.inject(cluster, fault);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "failover replica(cart)",
-                "failover node-4,node-5 mode=FORCE",
-                "failover replicas mode=TAKEOVER",
-                "config all repl-backlog-size=16384",
+                "failover node-4,node-5 mode=force",
+                "failover replicas mode=takeover",
+                "config all name=repl-backlog-size value=16384",
                 "move master(cart) from=1200",
                 "wipe node-6"
             })
     void shouldRoundTripThroughText(String text) {
-        assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
+        assertThat(FaultSpec.parse(text)).hasToString(text);
     }
 
     @ParameterizedTest

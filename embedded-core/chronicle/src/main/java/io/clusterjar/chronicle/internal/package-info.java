@@ -3,6 +3,6 @@
  * {@code io.clusterjar.ChronicleStorage} loads it as a service.
  */
 @NullMarked
-package io.clusterjar.chronicle;
+package io.clusterjar.chronicle.internal;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation.plan;
+package io.clusterjar.internal.fault.spec;
 
 import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
@@ -52,18 +52,18 @@ public final class SelectorText {
 
     /** Returns the parts of a union, or else the selector itself. */
     public static List<Selector> parts(Selector selector) {
-        return selector instanceof Selector.Several several ? several.parts() : List.of(selector);
+        return selector instanceof Selectors.Several several ? several.parts() : List.of(selector);
     }
 
     /** Like {@link #parts}, with one selector for each named node and sentinel. */
     public static List<Selector> singles(Selector selector) {
         List<Selector> singles = new ArrayList<>();
         for (Selector part : parts(selector)) {
-            if (part instanceof Selector.Nodes nodes) {
+            if (part instanceof Selectors.Nodes nodes) {
                 for (int index : nodes.indices()) {
                     singles.add(Selector.nodes(index));
                 }
-            } else if (part instanceof Selector.Sentinels sentinels) {
+            } else if (part instanceof Selectors.Sentinels sentinels) {
                 sentinels.indices().forEach(index -> singles.add(Selector.sentinels(index)));
             } else {
                 singles.add(part);
@@ -75,7 +75,7 @@ public final class SelectorText {
     /** Returns the union of the parts, in its simplest form. */
     public static Selector union(List<Selector> parts) {
         List<Selector> all = canonicalOrder(parts);
-        return all.size() == 1 ? all.get(0) : new Selector.Several(all);
+        return all.size() == 1 ? all.get(0) : new Selectors.Several(all);
     }
 
     /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */
@@ -85,9 +85,9 @@ public final class SelectorText {
         Set<Selector> others = new LinkedHashSet<>();
         for (Selector part : parts) {
             for (Selector single : parts(part)) {
-                if (single instanceof Selector.Nodes named) {
+                if (single instanceof Selectors.Nodes named) {
                     nodes.addAll(named.indices());
-                } else if (single instanceof Selector.Sentinels named) {
+                } else if (single instanceof Selectors.Sentinels named) {
                     sentinels.addAll(named.indices());
                 } else {
                     others.add(single);
@@ -96,10 +96,10 @@ public final class SelectorText {
         }
         List<Selector> all = new ArrayList<>(others);
         if (!sentinels.isEmpty()) {
-            all.add(0, new Selector.Sentinels(sentinels));
+            all.add(0, new Selectors.Sentinels(sentinels));
         }
         if (!nodes.isEmpty()) {
-            all.add(0, new Selector.Nodes(nodes));
+            all.add(0, new Selectors.Nodes(nodes));
         }
         return List.copyOf(all);
     }
@@ -123,7 +123,7 @@ public final class SelectorText {
     }
 
     private static Selector parsePart(String text, String part) {
-        for (Selector.Group group : Selector.Group.values()) {
+        for (Selectors.Group group : Selectors.Group.values()) {
             if (group.toString().equals(part)) {
                 return group;
             }
@@ -137,7 +137,7 @@ public final class SelectorText {
             return Selector.sentinels(Integer.parseInt(sentinel.group(1)) - 1);
         }
         if (PROXY.matcher(part).matches()) {
-            return new Selector.Proxy(part);
+            return new Selectors.Proxy(part);
         }
         if (NUMBER.matcher(part).matches()) {
             throw new IllegalArgumentException("selector=" + text + ": select nodes by name, starting at node-1;"

@@ -1,4 +1,4 @@
-package io.clusterjar.chronicle;
+package io.clusterjar.chronicle.internal;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.clusterjar.chronicle;
+package io.clusterjar.chronicle.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -2,6 +2,8 @@ package io.clusterjar.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.clusterjar.simulation.ReplayLine;
 import io.clusterjar.simulation.SeedResult;
 import java.util.HexFormat;
@@ -10,21 +12,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replay lines that a release printed still parse, select the same faults and produce the same run. */
-class ReleasedReplayLinesTest {
-    static List<String> releasedLines() {
+class SavedReplayLinesTest {
+    static List<String> savedLines() {
         return Baseline.lines("replay-lines.txt");
     }
 
     @ParameterizedTest
-    @MethodSource("releasedLines")
-    void shouldReproduceTheRunWhenAReleasedLineIsReplayed(String line) {
+    @MethodSource("savedLines")
+    void shouldReproduceTheRunWhenASavedLineIsReplayed(String line) {
         ReplayScenario scenario = ReplayScenario.valueOf(line.substring(0, line.indexOf(' ')));
         ReplayLine released = ReplayLine.parse(line);
 
         SeedResult result = scenario.simulation().replay(line);
 
-        assertThat(scenario + " " + released).isEqualTo(line);
-        assertThat(result.plan().hash()).isEqualTo(released.planHash());
+        assertThat(ReplayLine.parse(released.toString())).isEqualTo(released);
+        assertThat(ReplayLine.parse(result.replayLine()))
+                .returns(4, ReplayLine::version)
+                .returns(released.steps(), ReplayLine::steps);
         String releasedTrace = HexFormat.of().toHexDigits(released.trace());
         String trace = HexFormat.of().toHexDigits(result.traceHash());
         assertThat(trace)
@@ -34,6 +38,19 @@ class ReleasedReplayLinesTest {
                                 + " changed-traces.txt",
                         releasedTrace, trace)
                 .isEqualTo(expectedTrace(releasedTrace));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" v=3 ", " v=4 "})
+    void shouldRejectASavedLineWhenItsStepsWereEdited(String version) {
+        String line = savedLines().stream()
+                .filter(saved -> saved.startsWith("CLUSTER ") && saved.contains(version) && saved.contains(" steps="))
+                .findFirst()
+                .orElseThrow();
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ReplayScenario.CLUSTER.simulation().replay(line.replace("node-2", "node-3")))
+                .withMessageContaining("was changed");
     }
 
     private static String expectedTrace(String releasedTrace) {

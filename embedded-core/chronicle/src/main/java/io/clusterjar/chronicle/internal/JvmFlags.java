@@ -1,4 +1,4 @@
-package io.clusterjar.chronicle;
+package io.clusterjar.chronicle.internal;
 
 import java.util.ArrayList;
 import java.util.List;
