@@ -20,6 +20,8 @@ module io.clusterjar.core {
             io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.spring;
+    exports io.clusterjar.access.simulation to
+            io.clusterjar.junit5;
     exports io.clusterjar.internal.deployment to
             io.clusterjar.control,
             io.clusterjar.edge,

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.check.Invariant;
@@ -97,7 +98,7 @@ class InstanceFaultsTest {
         assertThat(failure.remark()).isEmpty();
         assertThat(shrunk.after().plan().steps()).hasSize(1);
         String paused =
-                shrunk.after().plan().steps().get(0).fault().clientNames().get(0);
+                shrunk.after().plan().steps().get(0).fault().arguments().values().stream().filter(Selector.class::isInstance).flatMap(side -> ((Selector) side).clientNames().stream()).findFirst().orElseThrow();
         assertThat(shrunk.after().report()).contains("pause client(" + paused + ")", paused + " running last error: ");
         assertThat(simulation.replay(shrunk.after().replayLine())).isEqualTo(shrunk.after());
         assertThat(shrunk.simulation().timelineOf(shrunk.after()).jsonLines())

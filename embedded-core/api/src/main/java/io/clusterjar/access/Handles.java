@@ -54,7 +54,8 @@ public final class Handles {
         return settings(builder).requestsTls();
     }
 
-    static VarHandle field(Class<?> owner, String name, Class<?> type) {
+    /** Returns the handle of a private field. */
+    public static VarHandle field(Class<?> owner, String name, Class<?> type) {
         try {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException e) {

@@ -1,6 +1,6 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.check.InvariantViolation;
 import java.util.Arrays;
 import java.util.Optional;

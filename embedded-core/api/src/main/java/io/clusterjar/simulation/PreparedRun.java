@@ -1,7 +1,7 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.internal.ConsoleWarning;
 import java.util.Set;
 

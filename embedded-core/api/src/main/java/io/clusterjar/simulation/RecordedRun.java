@@ -1,7 +1,7 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.access.AppWorkload;
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.TraceLog;

@@ -2,7 +2,7 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.access.Handles;
 import io.clusterjar.check.ClusterListener;
 import io.clusterjar.check.History;
@@ -17,7 +17,7 @@ import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.app.AppInstances;
-import io.clusterjar.internal.simulation.plan.PlanExecutor;
+import io.clusterjar.internal.chaos.PlanExecutor;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import io.clusterjar.simulation.client.SimulatedClient;

@@ -1,8 +1,8 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.ActiveFault;
-import io.clusterjar.access.AppWorkload;
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.simulation.app.AppCalls;

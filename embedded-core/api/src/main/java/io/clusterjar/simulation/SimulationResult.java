@@ -1,6 +1,6 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.DeploymentSpec;
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.fault.spec.FaultTable;

@@ -1,6 +1,6 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.internal.simulation.app.AppProcess;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.clusterjar.ChaosSpec;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.OldAddress;
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.simulation.plan.FaultMix;

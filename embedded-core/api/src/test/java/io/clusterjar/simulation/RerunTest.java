@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.access.Handles;
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.internal.simulation.app.TraceComparison;
 import io.clusterjar.internal.simulation.app.TraceLog;
 import io.clusterjar.runtime.RunTrace;

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5.internal;
 
-import io.clusterjar.access.RequiredProbes;
+import io.clusterjar.access.simulation.RequiredProbes;
 import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.SeedResult;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5.internal;
 
-import io.clusterjar.access.AppWorkload;
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.frameworks.FailedTest.Subject;

@@ -2,7 +2,7 @@ package io.clusterjar.agent.determinism;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.clients.Deployments;
 import io.clusterjar.simulation.SeedResult;

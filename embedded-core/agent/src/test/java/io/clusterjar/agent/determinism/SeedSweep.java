@@ -1,6 +1,6 @@
 package io.clusterjar.agent.determinism;
 
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Seeds;

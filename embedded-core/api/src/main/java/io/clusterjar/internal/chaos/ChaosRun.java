@@ -14,7 +14,6 @@ import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.simulation.plan.PlanExecutor;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -31,7 +31,7 @@ class DependentModulesArchitectureTest {
 
     /** The packages that are exported only to the JUnit and Spring modules. */
     private static final Set<String> EXTENSION_PACKAGES =
-            Set.of(".access", ".engine.port.time", ".frameworks", ".frameworks.recovery", ".internal.report");
+            Set.of(".access", ".access.simulation", ".engine.port.time", ".frameworks", ".frameworks.recovery", ".internal.report");
 
     /** The packages outside the API that each module may use. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(

@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.junit;
 
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.agent.internal.jdbc.SqlWarnings;
 import io.clusterjar.agent.internal.junit.ReloadedTest.Step;
 import io.clusterjar.agent.internal.run.ApplicationSpec;

@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.loader;
 
-import io.clusterjar.access.Reruns;
+import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.clusterjar.simulation.Run;
 import java.util.ArrayDeque;

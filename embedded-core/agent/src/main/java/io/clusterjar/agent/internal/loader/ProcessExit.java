@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.loader;
 
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.rewrite.Rules;

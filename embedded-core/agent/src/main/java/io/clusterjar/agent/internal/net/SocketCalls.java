@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.net;
 
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.agent.internal.process.CallDelays;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.engine.port.net.CloseCause;

@@ -2,7 +2,7 @@ package io.clusterjar.agent.internal.run;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.access.Handles;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;

@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.run;
 
-import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.agent.InstanceDownException;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.internal.simulation.app.RequestCoverage;

@@ -1,9 +1,7 @@
-package io.clusterjar.control.fault;
+package io.clusterjar.control.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.control.http.Json;
-import io.clusterjar.control.session.ApiException;
-import io.clusterjar.control.session.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package io.clusterjar.access;
+package io.clusterjar.access.simulation;
 
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.simulation.Run;

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation.plan;
+package io.clusterjar.internal.chaos;
 
 import io.clusterjar.Fault;
 import io.clusterjar.engine.util.CleanupSteps;

@@ -1,5 +1,6 @@
-package io.clusterjar.access;
+package io.clusterjar.access.simulation;
 
+import io.clusterjar.access.Handles;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Probe;
 import io.clusterjar.simulation.SeedResult;

@@ -1,5 +1,6 @@
-package io.clusterjar.access;
+package io.clusterjar.access.simulation;
 
+import io.clusterjar.access.Handles;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.simulation.app.TraceComparison;
