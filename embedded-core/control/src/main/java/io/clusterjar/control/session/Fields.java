@@ -49,7 +49,7 @@ public final class Fields {
     }
 
     /** Returns the names of fields as a message mentions them after its start. */
-    static String mention(List<String> fields) {
+    public static String mention(List<String> fields) {
         return fields.isEmpty() ? "no other field" : "`" + String.join("`, `", fields) + "`";
     }
 
@@ -80,7 +80,7 @@ public final class Fields {
         return text(field, value, MAX_TEXT_CHARS);
     }
 
-    static String text(String field, String value, int maxChars) {
+    public static String text(String field, String value, int maxChars) {
         if (value.length() > maxChars) {
             throw ApiException.invalid(
                     field, field + " has " + value.length() + " characters; the limit is " + maxChars);
