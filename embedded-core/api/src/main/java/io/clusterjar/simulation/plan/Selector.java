@@ -115,7 +115,7 @@ public sealed interface Selector permits Selectors.Nodes, Selectors.Sentinels, S
 
     /** Returns the union of this selector and another. */
     default Selector and(Selector others) {
-        return SelectorText.union(List.of(this, others));
+        return SelectorText.union(List.of(this, Objects.requireNonNull(others, "others")));
     }
 
     /**

@@ -4,7 +4,7 @@ import io.clusterjar.Await;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.SlotRange;
 import io.clusterjar.access.Handles;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.TopologyStrategy;

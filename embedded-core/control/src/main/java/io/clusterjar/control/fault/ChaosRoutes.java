@@ -1,6 +1,6 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ActiveFault;

@@ -1,6 +1,6 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.internal.fault.spec.SelectorText;
 import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault;

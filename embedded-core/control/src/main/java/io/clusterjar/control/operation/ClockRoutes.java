@@ -6,7 +6,7 @@ import io.clusterjar.ClusterClock;
 import io.clusterjar.control.action.Advance;
 import io.clusterjar.control.action.ClockChange;
 import io.clusterjar.control.client.Writers;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;

@@ -8,7 +8,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.action.CommandLine;
 import io.clusterjar.control.action.Shard;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;

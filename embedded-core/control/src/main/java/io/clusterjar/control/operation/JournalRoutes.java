@@ -7,7 +7,7 @@ import io.clusterjar.JournalEntry;
 import io.clusterjar.ReplyKind;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.RequestSource;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.ActionResult;

@@ -8,7 +8,7 @@ import io.clusterjar.NodeState;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.fault.TopologyLock;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;

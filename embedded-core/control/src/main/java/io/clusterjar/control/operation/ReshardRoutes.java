@@ -13,7 +13,7 @@ import io.clusterjar.SlotRange;
 import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.fault.FaultRoutes;
 import io.clusterjar.control.fault.FaultView;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.fault.MigrationStep;
 import io.clusterjar.control.fault.TopologyLock;
 import io.clusterjar.control.http.Json;

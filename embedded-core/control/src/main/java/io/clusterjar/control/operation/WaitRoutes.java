@@ -9,7 +9,7 @@ import io.clusterjar.control.action.Advance;
 import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.action.Wait;
 import io.clusterjar.control.action.WaitCondition;
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;

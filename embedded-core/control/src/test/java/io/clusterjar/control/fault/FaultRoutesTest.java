@@ -3,7 +3,7 @@ package io.clusterjar.control.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.control.session.Fields;
+import io.clusterjar.control.http.Fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;

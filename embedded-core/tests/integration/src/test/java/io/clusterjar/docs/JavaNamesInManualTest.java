@@ -28,9 +28,9 @@ class JavaNamesInManualTest {
             getBindPort getCachedMap getClientOptions getHost getIndexes getInfo getMappedPort getRedisURI isListening
             lock log loseAWrite maintNotificationsConfig matched_terms orElseThrow pauseContainerCmd preStop readFrom
             replica replicationGroup retry rootCertificates sentinelCount sentinelPorts serverDefaultProtocol
-            serverPorts setPassword setReadOnly setUseScriptCache set_repl shard ssl sslSocketFactory tcpKeepAliveIdle
-            testRelease tryAcquire unlock unpauseContainerCmd useSentinelServers useTLS withClusterModeEnabled
-            withCommand
+            serverPorts setPassword setReadOnly setUseScriptCache set_repl setting shard ssl sslSocketFactory
+            tcpKeepAliveIdle testRelease tryAcquire unlock unpauseContainerCmd useSentinelServers useTLS
+            withClusterModeEnabled withCommand
             """.split("\\s+"));
 
     private static PublicApi api;

@@ -1,7 +1,8 @@
-package io.clusterjar.control.session;
+package io.clusterjar.control.http;
 
+import io.clusterjar.control.session.Durations;
+import io.clusterjar.control.session.ApiException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterjar.control.http.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
