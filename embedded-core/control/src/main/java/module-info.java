@@ -3,7 +3,7 @@
 module io.clusterjar.control {
     requires transitive io.clusterjar.core;
     requires com.fasterxml.jackson.databind;
-    requires io.clusterjar.engine; // only for the text form of durations
+    requires io.clusterjar.engine; // only for durations, text decoding and IP literals
     requires org.apache.httpcomponents.core5.httpcore5;
     requires org.jspecify; // read at run time: @Nullable marks the optional fields of a request
 

@@ -165,6 +165,7 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.util to
             io.clusterjar.bloom,
             io.clusterjar.chronicle,
+            io.clusterjar.control,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,

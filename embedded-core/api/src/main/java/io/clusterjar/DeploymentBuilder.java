@@ -183,9 +183,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Sentinels skip {@code loadmodule}. The settings of a {@code sentinel.conf} with one master apply to all names
      * that {@link EmbeddedSentinelBuilder#masters} sets.
      *
-     * <p>Files can be in UTF-16, UTF-32 or any superset of ASCII, with or without a byte order mark and with any line
-     * ending. Passwords and key patterns keep their bytes. UTF-16 and UTF-32 are converted to UTF-8, and invalid UTF-8
-     * in YAML is read as Latin-1. {@code CONFIG REWRITE} preserves the encoding and the line endings.
+     * <p>Files are UTF-8, or UTF-16 or UTF-32 with a byte order mark. LF, CRLF and CR each end a line. Comments, and
+     * the passwords and key patterns of nodes, can be in any superset of ASCII and keep their bytes. {@code CONFIG
+     * REWRITE} writes LF and no byte order mark, and converts UTF-16 and UTF-32 to UTF-8.
      *
      * <p>A NUL byte, an include cycle, a {@code maxmemory} of 2<sup>63</sup> or more, and a renamed command with a
      * space are rejected.

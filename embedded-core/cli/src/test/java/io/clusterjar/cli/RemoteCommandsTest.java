@@ -312,24 +312,25 @@ class RemoteCommandsTest {
         cluster.clock().freeze();
         assertThat(run("chaos").fails(1)).contains("No plan has been started");
         Path file = home.resolve("outage.plan");
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String mark : List.of("", "\ufeff")) {
-                String plan = mark + "# caf\u00e9\r\n@1000+5000 pause node-4\r\n\r\n@2000+5000 pause node-5\r\n";
-                Files.writeString(file, plan, Charset.forName(charset));
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252")) {
+            String mark = charset.startsWith("UTF") ? "\ufeff" : "";
+            String plan = mark + "# caf\u00e9\r\n@1000+5000 pause node-4\r\n\r\n@2000+5000 pause node-5\r\n";
+            Files.writeString(file, plan, Charset.forName(charset));
 
-                assertThat(run("chaos", "--file", file.toString()).succeeds()).startsWith("Started chaos: ");
-                cluster.clock().advance(Duration.ofSeconds(1));
-                assertThat(cluster.node("node-4").state()).isEqualTo(NodeState.PAUSED);
-                assertThat(FaultPlan.parse(run("chaos").succeeds()))
-                        .isEqualTo(cluster.chaos().plan());
-                assertThat(run("chaos standard").fails(1)).contains("Another plan is running");
+            assertThat(run("chaos", "--file", file.toString()).succeeds()).startsWith("Started chaos: ");
+            cluster.clock().advance(Duration.ofSeconds(1));
+            assertThat(cluster.node("node-4").state()).isEqualTo(NodeState.PAUSED);
+            assertThat(FaultPlan.parse(run("chaos").succeeds()))
+                    .isEqualTo(cluster.chaos().plan());
+            assertThat(run("chaos standard").fails(1)).contains("Another plan is running");
 
-                run("chaos --stop").succeeds();
-                assertThat(cluster.activeFaults())
-                        .extracting(ActiveFault::kind)
-                        .containsExactly(ActiveFault.Kind.FREEZE);
-            }
+            run("chaos --stop").succeeds();
+            assertThat(cluster.activeFaults())
+                    .extracting(ActiveFault::kind)
+                    .containsExactly(ActiveFault.Kind.FREEZE);
         }
+        Files.writeString(file, "@1000+5000 pause node-4", Charset.forName("UTF-16LE"));
+        assertThat(run("chaos", "--file", file.toString()).fails(2)).contains("without a byte order mark");
         assertThat(run("chaos").succeeds()).startsWith("# Ended");
         assertThat(run("chaos --stop").fails(1)).contains("No plan is running");
         Files.writeString(file, "# nothing\n");

@@ -1,7 +1,6 @@
 package io.clusterjar.server;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.NodePorts;
@@ -9,6 +8,7 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.sentinel.monitor.SentinelTrace;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.SystemSentinelEnvironment;
@@ -94,7 +94,7 @@ final class SentinelRunner extends ServerRunner {
         String message = String.valueOf(error.getMessage());
         for (int i = lines.size() - 1; i >= 0; i--) {
             RedisConfParser.Line line = lines.get(i);
-            String prefix = "sentinel " + ConfigSource.readable(String.join(" ", line.arguments())) + ": ";
+            String prefix = "sentinel " + Bytes.fromByteString(String.join(" ", line.arguments())) + ": ";
             if (message.startsWith(prefix)) {
                 return line.error(message.substring(prefix.length()));
             }

@@ -14,6 +14,7 @@ import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.File;
 import java.io.IOException;
@@ -85,7 +86,7 @@ final class ServerConfReader {
         } else if (name.equals(LOAD_MODULE)) {
             String path = line.arguments().isEmpty() ? "" : line.arguments().get(0);
             if (!path.isEmpty() && !isRequested(KnownModule.ofFile(path))) {
-                skipped.accept(place + ConfigSource.readable(line.text()));
+                skipped.accept(place + Bytes.fromByteString(line.text()));
             }
             return true;
         } else if (Modules.hasParameter(name) && !isRequested(KnownModule.ofParameter(name))) {
@@ -98,7 +99,7 @@ final class ServerConfReader {
     /** Adds the remedy to the error for a module that cannot be loaded. */
     private static void checkLoadable(List<String> words) {
         try {
-            new ServerConfig().modules().load(ConfigSource.readable(words.get(0)), words.subList(1, words.size()));
+            new ServerConfig().modules().load(Bytes.fromByteString(words.get(0)), words.subList(1, words.size()));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage()

@@ -188,7 +188,7 @@ class RedisConfParserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true, CRLF", "UTF-16LE, true, CRLF", "UTF-16BE, false, LF", "UTF-8, false, CR"})
+    @CsvSource({"UTF-8, true, CRLF", "UTF-16LE, true, CRLF", "UTF-16BE, true, LF", "UTF-8, false, CR"})
     void shouldReadTheSameValuesWhenTheEncodingOrLineEndDiffers(String charset, boolean bom, String end)
             throws IOException {
         String separator = end.replace("CR", "\r").replace("LF", "\n");

@@ -4,7 +4,7 @@ import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.engine.fixture.FixtureFile;
 import io.clusterjar.engine.port.disk.ByteSource;
-import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.TextDecoder;
 import io.clusterjar.internal.settings.UserFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,28 +39,17 @@ final class DataFile implements FixtureFile {
             stamp = stamp();
             long known = local == null || Files.isDirectory(local) ? 0 : Files.size(local);
             try (InputStream in = file.open()) {
-                byte[] head = in.readNBytes(known > MAX_KEPT_BYTES ? 2 : MAX_KEPT_BYTES + 1);
+                byte[] head = in.readNBytes(known > MAX_KEPT_BYTES ? 4 : MAX_KEPT_BYTES + 1);
                 boolean large = known > MAX_KEPT_BYTES || head.length > MAX_KEPT_BYTES;
-                if (large && isWide(head)) {
+                if (large && TextDecoder.wideCharset(head) != null) {
                     throw new IOException(
                             "Text in UTF-16 or UTF-32 is limited to " + MAX_KEPT_BYTES + " bytes; convert it to UTF-8");
                 }
-                content = large ? null : isWide(head) ? toUtf8(head) : head;
+                content = large ? null : TextDecoder.narrow(name(), head);
                 lengthBytes = known > 0 ? known : head.length + in.transferTo(OutputStream.nullOutputStream());
             }
         } catch (IOException e) {
             throw unreadable(e);
-        }
-    }
-
-    /** Detects UTF-16 and UTF-32 by the first character, which is a byte order mark or ASCII. */
-    private static boolean isWide(byte[] head) {
-        return head.length > 1 && (head[0] == 0 || head[1] == 0 || (head[0] & head[1] & 0xFE) == 0xFE);
-    }
-
-    private byte[] toUtf8(byte[] wide) {
-        try {
-            return Bytes.latin1(ConfigSource.decode(name(), wide).text());
         } catch (IllegalArgumentException e) {
             throw new FixtureException(String.valueOf(e.getMessage()), e);
         }

@@ -4,7 +4,6 @@ import io.clusterjar.engine.acl.AclSelector;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.util.Bytes;
@@ -233,8 +232,8 @@ final class AclImport {
         config.imported(config.imported()
                 .withUsers(
                         file == null ? null : String.join("\n", lines) + "\n",
-                        ConfigSource.readable(client.user()),
-                        ConfigSource.readable(client.password())));
+                        Bytes.fromByteString(client.user()),
+                        Bytes.fromByteString(client.password())));
     }
 
     private static boolean mayUseKeys(User user) {
@@ -248,7 +247,7 @@ final class AclImport {
 
     /** Returns the enabled users who need no password. */
     List<String> openUsers() {
-        return users.open().stream().map(ConfigSource::readable).toList();
+        return users.open().stream().map(Bytes::fromByteString).toList();
     }
 
     /** Rejects lines that define no user or a duplicate. The nodes decide whether they accept comments. */
@@ -265,7 +264,7 @@ final class AclImport {
                 throw new IllegalArgumentException(location + "The line must start with 'user' and a user name");
             } else if (!names.add(words.get(1))) {
                 throw new IllegalArgumentException(
-                        location + "user=" + ConfigSource.readable(words.get(1)) + " is defined twice");
+                        location + "user=" + Bytes.fromByteString(words.get(1)) + " is defined twice");
             }
         }
     }

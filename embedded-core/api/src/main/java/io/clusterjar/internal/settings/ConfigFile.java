@@ -7,6 +7,8 @@ import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,9 @@ final class ConfigFile {
         /** Returns a decoded argument, or an empty string if there are too few. */
         String argument(int index) {
             List<String> arguments = line.arguments();
-            return index < arguments.size() ? ConfigSource.readable(arguments.get(index)) : "";
+            return index < arguments.size()
+                    ? TextDecoder.utf8(line.source() + ":" + line.number() + ": " + name(), arguments.get(index))
+                    : "";
         }
 
         /** Describes why the directive was not applied. Credentials are masked. */
@@ -40,7 +44,7 @@ final class ConfigFile {
 
         /** Returns the location and the text, without credentials. */
         String masked() {
-            String text = ConfigSource.readable(line.text());
+            String text = Bytes.fromByteString(line.text());
             if (name().equals("user") || name().equals("rename-command")) {
                 text = name() + " " + argument(0) + " ***";
             } else if (name().equals("sentinel") && argument(0).matches("(?i).*-pass|rename-command")) {

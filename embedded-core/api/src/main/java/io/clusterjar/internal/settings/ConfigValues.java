@@ -1,9 +1,9 @@
 package io.clusterjar.internal.settings;
 
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.protocol.InlineArgs;
 import io.clusterjar.engine.protocol.RespProtocolException;
+import io.clusterjar.engine.util.Bytes;
 import java.util.stream.Collectors;
 
 /** Unquotes builder parameters that may have been copied from {@code redis.conf}. */
@@ -32,7 +32,7 @@ public final class ConfigValues {
     private static String joinArgs(String line, String emptyArg) {
         try {
             return InlineArgs.of(line).stream()
-                    .map(arg -> arg.isEmpty() ? emptyArg : ConfigSource.readable(arg))
+                    .map(arg -> arg.isEmpty() ? emptyArg : Bytes.fromByteString(arg))
                     .collect(Collectors.joining(" "));
         } catch (RespProtocolException unbalancedQuotes) {
             return line; // not the syntax of redis.conf, so the quote is part of the value

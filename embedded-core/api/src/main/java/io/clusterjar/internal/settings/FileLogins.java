@@ -1,8 +1,8 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.settings.AclImport.Login;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +103,6 @@ final class FileLogins {
     Login sentinels() {
         return sentinels == null
                 ? null
-                : new Login(ConfigSource.readable(sentinels.user()), ConfigSource.readable(sentinels.password()));
+                : new Login(Bytes.fromByteString(sentinels.user()), Bytes.fromByteString(sentinels.password()));
     }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.settings;
 
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ public final class SentinelImport {
         String written = Bytes.toByteString(options.getOrDefault("auth-pass", ""));
         String password = option.passwordFor(options.getOrDefault("auth-user", ""), written);
         if (!password.equals(written)) {
-            options.put("auth-pass", ConfigSource.readable(password));
+            options.put("auth-pass", Bytes.fromByteString(password));
             directives.stream()
                     .filter(line -> line.argument(0).equalsIgnoreCase("auth-pass")
                             && line.argument(1).equals(master))

@@ -1,8 +1,8 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ record ServerFiles(String name, List<Directive> directives, ServerConfig paramet
         List<String> users =
                 aclFile == null ? List.of() : ConfigFile.text(aclFile).lines();
         for (int i = 0; i < users.size(); i++) {
-            String[] words = ConfigSource.readable(users.get(i)).strip().split(" +", 3);
+            String[] words = Bytes.fromByteString(users.get(i)).strip().split(" +", 3);
             if (words.length > 1 && words[0].equals("user")) {
                 lines.put("user " + words[1], aclFile + ":" + (i + 1) + ": user " + words[1] + " ***");
             }

@@ -169,7 +169,7 @@ public final class UserFile {
     }
 
     /**
-     * Reads a text file in any encoding and with any line separator that {@link ConfigSource} accepts.
+     * Reads and decodes a text file.
      *
      * @throws IllegalArgumentException if it cannot be read, exceeds {@link ConfigSource#MAX_BYTES} or is not text
      */

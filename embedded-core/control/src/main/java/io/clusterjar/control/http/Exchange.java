@@ -3,13 +3,12 @@ package io.clusterjar.control.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.engine.util.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.CharacterCodingException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -65,7 +64,7 @@ final class Exchange {
         return request;
     }
 
-    /** Returns the request body, which must be empty or JSON in UTF-8. */
+    /** Returns the request body, which must be empty or JSON. */
     String readBody() throws IOException {
         if (!request.isHttp10() && request.header("Expect").orElse("").equalsIgnoreCase("100-continue")) {
             writeHead(new BasicClassicHttpResponse(100));
@@ -77,9 +76,9 @@ final class Exchange {
             checkMediaType();
         }
         try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-        } catch (CharacterCodingException e) {
-            throw new ApiException(400, "malformed-json", "The body is not valid UTF-8", null);
+            return TextDecoder.text("The body", body);
+        } catch (IllegalArgumentException e) {
+            throw new ApiException(400, "malformed-json", String.valueOf(e.getMessage()), null);
         }
     }
 

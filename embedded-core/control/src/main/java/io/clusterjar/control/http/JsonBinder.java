@@ -51,8 +51,7 @@ final class JsonBinder {
     }
 
     static Object bindType(String body, Type type) {
-        String text = body.startsWith("\uFEFF") ? body.substring(1) : body;
-        try (JsonParser parser = FACTORY.createParser(text.isBlank() ? "{}" : text)) {
+        try (JsonParser parser = FACTORY.createParser(body.isBlank() ? "{}" : body)) {
             return new JsonBinder(parser).document(type);
         } catch (IOException e) {
             throw new AssertionError("Reading a string cannot fail", e);

@@ -98,7 +98,7 @@ final class ConfigCommands {
             String rewritten = all
                     ? ConfigRewriter.rewriteAll(call.config(), file.text(), users)
                     : ConfigRewriter.rewrite(call.config(), file.text(), users);
-            host.writeFile(path, file.encode(rewritten));
+            host.writeFile(path, Bytes.latin1(rewritten));
         } catch (UncheckedIOException e) {
             throw new CommandError(failure + Disk.reason(e));
         } catch (IllegalArgumentException e) {

@@ -2,6 +2,7 @@ package io.clusterjar.engine.config;
 
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.profile.ConfigFeature;
+import io.clusterjar.engine.util.Bytes;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -33,7 +34,7 @@ public final class ModuleRules {
                     skipsModules,
                     !rule.group(1).isEmpty(),
                     rule.group(2).toLowerCase(Locale.ROOT))) {
-                removed.accept(ConfigSource.readable(rule.group()));
+                removed.accept(Bytes.fromByteString(rule.group()));
                 rule.appendReplacement(kept, "");
             }
         }

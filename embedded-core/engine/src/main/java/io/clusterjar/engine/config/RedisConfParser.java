@@ -1,6 +1,6 @@
 package io.clusterjar.engine.config;
 
-import static io.clusterjar.engine.config.ConfigSource.readable;
+import static io.clusterjar.engine.util.Bytes.fromByteString;
 
 import io.clusterjar.engine.profile.ConfigFeature;
 import io.clusterjar.engine.profile.ServerProfile;
@@ -75,7 +75,7 @@ public final class RedisConfParser {
      */
     public record Line(String source, int number, String text) {
         public FatalConfigException error(String reason) {
-            return new FatalConfigException(source, number, readable(text), reason);
+            return new FatalConfigException(source, number, fromByteString(text), reason);
         }
 
         /** Returns the directive name in lower case. */
@@ -230,7 +230,7 @@ public final class RedisConfParser {
                     .filter(setting -> !setting.getKey().equals(reported) && isUnknown(setting))
                     .filter(setting -> !isSkippedBySentinel(line))
                     .forEach(setting ->
-                            unknown.add(readable(setting.getKey()) + " (" + line.source() + ":" + line.number() + ")"));
+                            unknown.add(fromByteString(setting.getKey()) + " (" + line.source() + ":" + line.number() + ")"));
         }
         if (unknown.size() > MAX_LISTED_DIRECTIVES) {
             int more = unknown.size() - MAX_LISTED_DIRECTIVES;
@@ -252,7 +252,7 @@ public final class RedisConfParser {
     }
 
     private void loadModule(List<String> values) {
-        config.modules().load(readable(values.get(0)), values.subList(1, values.size()));
+        config.modules().load(fromByteString(values.get(0)), values.subList(1, values.size()));
     }
 
     /** Lets a module's parameter precede the {@code loadmodule} line. */
@@ -278,7 +278,7 @@ public final class RedisConfParser {
         String value = String.join(" ", values);
         switch (key) {
             case SAVE -> save(value);
-            case DIR -> config.set(key, host.changeDirectory(readable(value)));
+            case DIR -> config.set(key, host.changeDirectory(ServerConfig.valueText(value)));
             case REPLICAOF -> replicate(values.size() == 1 ? split(value) : values);
             case CLIENT_OUTPUT_BUFFER_LIMIT -> set(name, values.isEmpty() ? config.text(key) : value);
             default -> set(name, value);
@@ -301,7 +301,7 @@ public final class RedisConfParser {
             config.setByteString(name, value);
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            String valuePrefix = "=" + readable(value) + ": "; // omitted, because the report already shows the line
+            String valuePrefix = "=" + ServerConfig.valueText(value) + ": "; // omitted, because the report already shows the line
             int end = reason.indexOf(valuePrefix);
             String problem = end < 0 ? reason : reason.substring(end + valuePrefix.length());
             if (reason.startsWith("Unknown parameter ")) {
@@ -381,6 +381,6 @@ public final class RedisConfParser {
         if (patterns.size() != 1) {
             throw new IllegalArgumentException(BAD_DIRECTIVE);
         }
-        host.include(readable(patterns.get(0)), this::read);
+        host.include(ServerConfig.valueText(patterns.get(0)), this::read);
     }
 }

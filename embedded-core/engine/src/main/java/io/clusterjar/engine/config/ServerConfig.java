@@ -420,7 +420,7 @@ public final class ServerConfig {
             return EventClasses.format(integer(key), parameters.choices(key), true);
         }
         String text = text(key);
-        return BINARY_VALUES.contains(key) ? ConfigSource.readable(text) : text;
+        return BINARY_VALUES.contains(key) ? Bytes.fromByteString(text) : text;
     }
 
     /** Returns a value as a byte string for the configuration file. */
@@ -557,7 +557,7 @@ public final class ServerConfig {
         }
         if (name.equalsIgnoreCase(RENAME)) {
             List<CommandRename> more = new ArrayList<>(commandRenames);
-            ConfigSource.readable(value)
+            Bytes.fromByteString(value)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
@@ -569,7 +569,7 @@ public final class ServerConfig {
         if (key != null) {
             set(key, fromBytes(key, value));
         } else if (name.equalsIgnoreCase(LOAD_MODULE)) {
-            for (String line : ConfigSource.readable(value).strip().lines().toList()) {
+            for (String line : Bytes.fromByteString(value).strip().lines().toList()) {
                 List<String> args = ConfigValueCodec.splitArgs(line);
                 if (!args.isEmpty()) {
                     modules().load(args.get(0), args.subList(1, args.size()));
@@ -582,12 +582,17 @@ public final class ServerConfig {
         }
     }
 
+    /** Decodes a value. {@code CONFIG SET} and rewritten files can have any bytes, so invalid UTF-8 keeps them. */
+    static String valueText(String byteString) {
+        return Bytes.readable(Bytes.latin1(byteString));
+    }
+
     /** Converts a value with one char per byte to the form in which it is stored. */
     private String fromBytes(ConfigKey key, String byteString) {
         if (BINARY_VALUES.contains(key)) {
             return byteString;
         }
-        String text = ConfigSource.readable(byteString);
+        String text = valueText(byteString);
         if (!Bytes.toByteString(text).equals(byteString) || text.equals(latin1Values.get(key))) {
             Map<ConfigKey, String> changed = new EnumMap<>(ConfigKey.class);
             changed.putAll(latin1Values);

@@ -66,7 +66,6 @@ public final class SentinelServer implements CommandServer {
     private final Map<String, InstanceAddress> previousMasters = new HashMap<>();
 
     /** The file as read at start-up. A rewrite preserves its encoding and line endings. */
-    private final ConfigSource source;
     /** The current text of the file, one char per byte. */
     private String file;
 
@@ -128,8 +127,7 @@ public final class SentinelServer implements CommandServer {
                         Math.max(configuredPath.lastIndexOf('/'), configuredPath.lastIndexOf('\\')) + 1);
         config.filePath(ports.disk().path() + "/" + fileName);
         byte[] content = ports.disk().read(fileName);
-        source = ConfigSource.decode(fileName, content == null ? Bytes.EMPTY : content);
-        file = source.text();
+        file = content == null ? "" : ConfigSource.decode(fileName, content).text();
         stateMachine.options().directives().read(directives == null ? SentinelConfRewriter.read(file) : directives);
         commands.setHost(new SentinelHost(control, ports.disk()));
         commands.users().load();
@@ -281,7 +279,7 @@ public final class SentinelServer implements CommandServer {
                 ConfigRewriter.rewrite(config, file, users),
                 stateMachine.options().directives().lines());
         try {
-            ports.disk().replace(fileName, source.encode(text));
+            ports.disk().replace(fileName, Bytes.latin1(text));
             file = text;
             return true;
         } catch (UncheckedIOException e) {

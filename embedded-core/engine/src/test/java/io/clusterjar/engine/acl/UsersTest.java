@@ -8,7 +8,6 @@ import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.command.KeySpec;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
@@ -80,7 +79,7 @@ class UsersTest {
         List<String> words = List.of(config.users().get(0).split(" "));
         users.setUser(words.get(0), words.subList(1, words.size()));
 
-        assertThat(users.all().stream().map(User::toString).map(ConfigSource::readable))
+        assertThat(users.all().stream().map(User::toString).map(Bytes::fromByteString))
                 .last()
                 .asString()
                 .startsWith("user jos\u00e9 on ")

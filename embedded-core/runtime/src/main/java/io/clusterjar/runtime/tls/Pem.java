@@ -1,9 +1,10 @@
 package io.clusterjar.runtime.tls;
 
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -68,7 +69,7 @@ public final class Pem {
     public static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> found = new ArrayList<>();
-        for (Block block : blocks(file)) {
+        for (Block block : blocks(read(file, false))) {
             if (block.label.endsWith(CERTIFICATE)) {
                 found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.bytes)));
             }
@@ -81,19 +82,19 @@ public final class Pem {
 
     /** Returns true if the file contains a certificate. A CA directory may also hold other files. */
     static boolean hasCertificate(Path file) throws IOException {
-        return blocks(file).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
+        return blocks(read(file, true)).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
     }
 
     /** Returns true if the last block of the file has no end. The other methods skip such a block. */
     static boolean isTruncated(Path file) throws IOException {
-        String text = read(file);
+        String text = read(file, true);
         int begin = text.lastIndexOf("-----BEGIN");
         return begin >= 0 && !END.matcher(text).find(begin);
     }
 
     /** Reads the first private key of a file. */
     static PrivateKey key(Path file, String password) throws IOException, GeneralSecurityException {
-        for (Block block : blocks(file)) {
+        for (Block block : blocks(read(file, false))) {
             switch (block.label) {
                 case KEY -> {
                     return key(block.bytes);
@@ -137,13 +138,18 @@ public final class Pem {
         throw failure;
     }
 
-    /** PEM is ASCII, so dropping NUL bytes decodes the UTF-16 that PowerShell writes. */
-    private static String read(Path file) throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
+    private static String read(Path file, boolean mayBeBinary) throws IOException {
+        String name = String.valueOf(file.getFileName());
+        byte[] content = Files.readAllBytes(file);
+        try {
+            return mayBeBinary ? Bytes.text(TextDecoder.narrow(name, content)) : TextDecoder.byteString(name, content);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the file is not PEM: " + e.getMessage(), e);
+        }
     }
 
-    private static List<Block> blocks(Path file) throws IOException {
-        Matcher matcher = BLOCK.matcher(read(file));
+    private static List<Block> blocks(String text) throws IOException {
+        Matcher matcher = BLOCK.matcher(text);
         List<Block> blocks = new ArrayList<>();
         while (matcher.find()) {
             try {

@@ -68,6 +68,7 @@ class DependentModulesArchitectureTest {
                     ".edge.internal.options",
                     ".edge.internal.remote",
                     ".engine.port.time",
+                    ".engine.util",
                     ".frameworks",
                     ".internal.fault.spec",
                     ".runtime.os",

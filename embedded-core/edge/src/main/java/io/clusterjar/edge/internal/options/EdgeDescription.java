@@ -5,11 +5,10 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
+import io.clusterjar.engine.util.TextDecoder;
 import io.clusterjar.frameworks.OptionType;
 import io.clusterjar.frameworks.RedisParameters;
 import io.clusterjar.internal.settings.UserFile;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -330,14 +329,7 @@ public final class EdgeDescription {
                 throw new IllegalArgumentException(
                         label + "=" + file + " must contain one line, but has " + lines.size());
             }
-            try {
-                return StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(StandardCharsets.ISO_8859_1.encode(lines.get(0)))
-                        .toString();
-            } catch (CharacterCodingException e) {
-                throw new IllegalArgumentException(label + "=" + file + " is not valid UTF-8", e);
-            }
+            return TextDecoder.utf8(label + "=" + file, lines.get(0));
         }
     }
 }

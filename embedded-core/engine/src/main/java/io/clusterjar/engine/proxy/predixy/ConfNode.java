@@ -1,6 +1,7 @@
 package io.clusterjar.engine.proxy.predixy;
 
-import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.TextDecoder;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ record ConfNode(String location, String key, String rawValue, List<ConfNode> chi
     private static final Pattern NUMBER = Pattern.compile("\\s*\\+?0*(\\d{1,18})(?!\\d)");
 
     String value() {
-        return ConfigSource.readable(rawValue);
+        return TextDecoder.utf8(location + ": " + key, rawValue);
     }
 
     boolean is(String name) {
@@ -25,7 +26,7 @@ record ConfNode(String location, String key, String rawValue, List<ConfNode> chi
     }
 
     IllegalArgumentException error(String reason) {
-        String entry = rawValue.isEmpty() ? key : key + "=" + value();
+        String entry = rawValue.isEmpty() ? key : key + "=" + Bytes.fromByteString(rawValue);
         return new IllegalArgumentException(location + ": " + entry + " " + reason);
     }
 

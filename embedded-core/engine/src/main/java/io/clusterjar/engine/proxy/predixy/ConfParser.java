@@ -2,6 +2,7 @@ package io.clusterjar.engine.proxy.predixy;
 
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.IncludeStack;
+import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class ConfParser {
         while (keyEnd < line.length() && line.charAt(keyEnd) != '#' && !Character.isWhitespace(line.charAt(keyEnd))) {
             keyEnd++;
         }
-        String key = ConfigSource.readable(line.substring(0, keyEnd));
+        String key = Bytes.fromByteString(line.substring(0, keyEnd));
         Value value = parseValue(location, line.substring(keyEnd).strip());
         if (key.equals("}")) {
             closeBlock(location, value);

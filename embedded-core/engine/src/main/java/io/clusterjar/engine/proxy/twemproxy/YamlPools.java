@@ -2,6 +2,7 @@ package io.clusterjar.engine.proxy.twemproxy;
 
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -48,7 +48,7 @@ final class YamlPools {
 
     YamlPools(ConfigSource source) {
         file = source.name();
-        yaml = source.text().lines().map(ConfigSource::readable).collect(Collectors.joining("\n", "", "\n"));
+        yaml = Bytes.fromByteString(source.text()) + "\n"; // invalid UTF-8 becomes U+FFFD, which a comment may have
     }
 
     List<PoolConfig> read() {
@@ -146,6 +146,9 @@ final class YamlPools {
         }
         if (scalar.isPlain() && scalar.getValue().isEmpty()) {
             throw error(at, subject + " has no value");
+        }
+        if (scalar.getValue().indexOf('\uFFFD') >= 0) {
+            throw error(at, subject + " is not valid UTF-8; save the text as UTF-8");
         }
         return scalar.getValue();
     }

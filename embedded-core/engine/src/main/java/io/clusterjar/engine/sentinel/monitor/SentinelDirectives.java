@@ -1,6 +1,5 @@
 package io.clusterjar.engine.sentinel.monitor;
 
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.sentinel.monitor.SentinelTimings.Timing;
 import io.clusterjar.engine.util.Bytes;
@@ -56,7 +55,7 @@ public final class SentinelDirectives {
             @Override
             public RuntimeException of(int index, String reason) {
                 return new IllegalArgumentException(
-                        "sentinel " + ConfigSource.readable(String.join(" ", lines.get(index))) + ": " + reason);
+                        "sentinel " + Bytes.fromByteString(String.join(" ", lines.get(index))) + ": " + reason);
             }
         });
     }

@@ -42,7 +42,7 @@ class ProxyFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true, CRLF", "UTF-16LE, true, CRLF", "UTF-16BE, false, LF", "ISO-8859-1, false, CR"})
+    @CsvSource({"UTF-8, true, CRLF", "UTF-16LE, true, CRLF", "UTF-16BE, true, LF", "ISO-8859-1, false, CR"})
     void shouldServeWhenAFileHasAnotherEncodingOrLineEnd(String charset, boolean bom, String end) throws IOException {
         String yaml = "a:\n  listen: 127.0.0.1:0 # Jos\u00e9\n  redis: true\n  servers:\n  - 127.0.0.1:1:1\n";
         Twemproxy twemproxy = Twemproxy.config(write(yaml, charset, bom, end));
@@ -73,6 +73,19 @@ class ProxyFilesTest {
                 assertThat(client.get("k")).isEqualTo("v");
             }
         }
+    }
+
+    @Test
+    void shouldNameTheLineWhenAValueIsNotUtf8() throws IOException {
+        Path yaml = write("a:\n  redis_auth: s\u00e9cret\n", "windows-1252", false, "LF");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Twemproxy.config(yaml))
+                .withMessageContaining("proxy.conf:2: pool a: redis_auth is not valid UTF-8");
+
+        Path conf = write("Name Jos\u00e9\n" + POOL, "windows-1252", false, "LF");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Predixy.config(conf))
+                .withMessageContaining("proxy.conf:1: Name is not valid UTF-8");
     }
 
     @Test
