@@ -9,6 +9,7 @@ import io.clusterjar.control.http.Limits;
 import io.clusterjar.control.http.Router;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Session;
+import io.clusterjar.engine.util.IpLiterals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -122,8 +123,7 @@ public final class ControlServer implements AutoCloseable {
     /** The options of a {@link ControlServer}. */
     public static final class Builder {
         private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~-]{1,256}");
-        private static final String IPV6 = "[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*";
-        private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,253}|" + IPV6 + "|\\[" + IPV6 + "]");
+        private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,253}");
 
         private final RedisDeployment deployment;
         private final List<String> allowedHosts = new ArrayList<>();
@@ -178,7 +178,8 @@ public final class ControlServer implements AutoCloseable {
         }
 
         private static String checkHost(String host) {
-            if (!HOST.matcher(requireNonNull(host, "host")).matches()) {
+            if (!NAME.matcher(requireNonNull(host, "host")).matches()
+                    && !IpLiterals.isIpv6(host.replaceFirst("^\\[(.*)]$", "$1"))) {
                 throw new IllegalArgumentException(
                         "host=" + ApiException.quote(host) + " is not a host name or IP address without a port");
             }

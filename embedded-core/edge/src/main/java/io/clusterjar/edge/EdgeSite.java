@@ -7,6 +7,7 @@ import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.IpLiterals;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -43,7 +44,7 @@ public final class EdgeSite implements AutoCloseable {
     private EdgeSite(EdgeRedisBuilder options, ClusterSettings declared) {
         this.options = options;
         deployment = ClusterLauncher.startSite(options.settings(), declared);
-        boolean byName = declared.peers().stream().anyMatch(peer -> !peer.host().matches("[0-9.]+|.*:.*"));
+        boolean byName = declared.peers().stream().anyMatch(peer -> !IpLiterals.isScopedLiteral(peer.host()));
         List<Address> peers = IntStream.range(0, declared.machines())
                 .mapToObj(index -> deployment.node(index * declared.nodeCount()))
                 .map(first -> new Address(byName ? first.name() : first.host(), first.port()))

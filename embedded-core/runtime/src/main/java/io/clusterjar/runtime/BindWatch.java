@@ -2,6 +2,7 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tcp.TcpListener;
@@ -130,12 +131,8 @@ final class BindWatch implements Runnable {
     }
 
     private static boolean isInScopeOf(Address current, Address other) {
-        return !other.host().matches("[0.:]+") && isLoopback(other) == isLoopback(current);
-    }
-
-    /** Also accepts the resolver's spelling of {@code ::1}. */
-    private static boolean isLoopback(Address ip) {
-        return ip.isLoopback() || ip.host().equals("0:0:0:0:0:0:0:1");
+        return IpLiterals.parse(other.host()).filter(InetAddress::isAnyLocalAddress).isEmpty()
+                && other.isLoopback() == current.isLoopback();
     }
 
     private String lost(Address current) {
@@ -170,7 +167,7 @@ final class BindWatch implements Runnable {
     /** Returns true if this listener works, and makes up for the loss of {@code other}. */
     boolean replaces(BindWatch other) {
         Address current = bound;
-        return current != null && problem.isEmpty() && !(other.isRequired && isLoopback(current));
+        return current != null && problem.isEmpty() && !(other.isRequired && current.isLoopback());
     }
 
     void cancel() {

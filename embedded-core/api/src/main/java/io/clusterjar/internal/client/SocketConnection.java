@@ -6,6 +6,7 @@ import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.protocol.RespReader;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.IpLiterals;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -154,7 +155,7 @@ public final class SocketConnection implements AutoCloseable {
         if (tls.verifiesHost()) {
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            if (tls.serviceName() != null && host.matches("[0-9.]+|.*:.*")) {
+            if (tls.serviceName() != null && IpLiterals.isScopedLiteral(host)) {
                 parameters.setServerNames(List.of(tls.serviceName())); // the JDK checks this name, and then the host
             }
             secure.setSSLParameters(parameters);

@@ -18,13 +18,13 @@ final class ConnectionUri {
         Address address = endpoints.isEmpty()
                 ? node.clientAddress()
                 : endpoints.get(0).floating().address();
-        return scheme(deployment) + "://" + userInfo(deployment) + authority(address);
+        return scheme(deployment) + "://" + userInfo(deployment) + address.toBracketedString();
     }
 
     /** Returns a URI in Lettuce's Sentinel syntax. */
     static String ofSentinels(Deployment deployment, List<Server> sentinels, String masterName) {
         String addresses = sentinels.stream()
-                .map(sentinel -> authority(sentinel.clientAddress()))
+                .map(sentinel -> sentinel.clientAddress().toBracketedString())
                 .collect(Collectors.joining(","));
         return scheme(deployment) + "-sentinel://" + userInfo(deployment) + addresses + "#" + encode(masterName);
     }
@@ -41,11 +41,6 @@ final class ConnectionUri {
         String user = deployment.imported().username();
         return encode(user.isEmpty() ? "default" : user) + ":"
                 + encode(deployment.launcher().password()) + "@";
-    }
-
-    private static String authority(Address address) {
-        String host = address.host();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.port();
     }
 
     private static String encode(String text) {

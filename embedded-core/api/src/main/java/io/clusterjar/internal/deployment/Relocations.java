@@ -6,6 +6,7 @@ import io.clusterjar.NodeState;
 import io.clusterjar.OldAddress;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -141,7 +142,7 @@ public final class Relocations {
         String bind = managedNode.initialParameter(ConfigKey.BIND.configName());
         String announced = managedNode.initialParameter(ConfigKey.CLUSTER_ANNOUNCE_IP.configName())
                 + managedNode.initialParameter(ConfigKey.REPLICA_ANNOUNCE_IP.configName());
-        if (!bind.matches("127\\.[0-9.]+") || !announced.isEmpty()) {
+        if (!IpLiterals.isIpv4(bind) || !IpLiterals.isLoopback(bind) || !announced.isEmpty()) {
             throw new IllegalStateException(node.name() + " cannot move to host=" + host
                     + ". Bind it to one loopback address, and set no cluster-announce-ip or replica-announce-ip");
         }

@@ -7,6 +7,7 @@ import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import io.clusterjar.engine.sentinel.monitor.MonitoredMaster;
 import io.clusterjar.engine.sentinel.monitor.SentinelStateMachine;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.launch.DeploymentRecord.SavedRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
         boolean usesName = option("resolve-hostnames").equalsIgnoreCase("yes")
                 && option("announce-hostnames").equalsIgnoreCase("yes")
                 && !announced.isEmpty()
-                && !InstanceAddress.isLiteral(announced);
+                && !IpLiterals.isScopedLiteral(announced);
         String byName = announced + " " + master.address().port();
         return usesName && discovered(master, announced).equals(byName) ? byName : hostAndPort(reported(master));
     }
@@ -127,7 +128,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
     }
 
     private boolean resolves(String host) {
-        return InstanceAddress.isLiteral(host) || option("resolve-hostnames").equalsIgnoreCase("yes");
+        return IpLiterals.isScopedLiteral(host) || option("resolve-hostnames").equalsIgnoreCase("yes");
     }
 
     private static String hostAndPort(Address address) {

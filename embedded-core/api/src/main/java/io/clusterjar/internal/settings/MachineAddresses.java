@@ -5,6 +5,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.IpFormat;
 import io.clusterjar.engine.port.net.LocalHosts;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.Launcher;
@@ -87,7 +88,7 @@ public final class MachineAddresses {
     private static List<String> boundBeyondLoopback(ServerConfig config) {
         List<String> hosts = new ArrayList<>();
         for (String host : boundHosts(config)) {
-            if (!isLoopback(host)) {
+            if (!IpLiterals.isLoopback(host)) {
                 hosts.add(host);
             }
         }
@@ -105,10 +106,6 @@ public final class MachineAddresses {
         return hosts;
     }
 
-    private static boolean isLoopback(String host) {
-        return new Address(host, 0).isLoopback();
-    }
-
     private static boolean isWildcard(String host) {
         return host.contains("*") || new Address(host, 0).isWildcard();
     }
@@ -119,9 +116,9 @@ public final class MachineAddresses {
             ipByHost.put(ip, ip);
         }
         for (String host : named) {
-            if (!host.isEmpty() && !isWildcard(host) && !isLoopback(host)) {
+            if (!host.isEmpty() && !isWildcard(host) && !IpLiterals.isLoopback(host)) {
                 resolve(host)
-                        .filter(ip -> isLoopback(ip) || ipByHost.containsKey(ip))
+                        .filter(ip -> IpLiterals.isLoopback(ip) || ipByHost.containsKey(ip))
                         .ifPresent(ip -> ipByHost.put(host, ip));
             }
         }

@@ -12,7 +12,6 @@ import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ConfigFeature;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ final class ParameterCheck implements RedisConfParser.Host {
         Set<String> seen = new HashSet<>();
         for (String entry : config.text(ConfigKey.BIND).split(" ", -1)) {
             String host = entry.startsWith("-") ? entry.substring(1) : entry;
-            if (!host.matches("[\\w.-]*|(::)?\\*") && !InstanceAddress.isLiteral(host)) {
+            if (!host.matches("[\\w.-]*|(::)?\\*") && !IpLiterals.isScopedLiteral(host)) {
                 throw refusal(
                         "bind=" + host + " is not an address or a host name. List only those, separated by spaces",
                         ConfigKey.BIND);

@@ -2,7 +2,7 @@ package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.launch.DefaultUser;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.List;
@@ -31,7 +31,7 @@ record ProtectedMode(@Nullable Directive remote) {
     }
 
     private static boolean isRemote(String host) {
-        return !host.isEmpty() && !new Address(host, 0).isLoopback();
+        return !host.isEmpty() && !IpLiterals.isLoopback(host);
     }
 
     /**

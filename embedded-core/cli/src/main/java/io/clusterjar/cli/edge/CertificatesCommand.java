@@ -4,6 +4,7 @@ import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -161,7 +162,7 @@ final class CertificatesCommand implements Callable<Integer> {
             site.issue(authority, holder.getKey(), hosts, end);
             print((renew ? "Renewed " : "Created ") + holder.getKey()
                     + (hosts.isEmpty() ? "" : " for " + String.join(", ", hosts)) + ", valid until " + date(end) + ".");
-            if (!hosts.isEmpty() && hosts.stream().noneMatch(CertificateHosts::isAddress)) {
+            if (!hosts.isEmpty() && hosts.stream().noneMatch(IpLiterals::isLiteral)) {
                 print("  It has no IP address. Clients that check host names need redirects to a name:");
                 print("  --config cluster-announce-hostname=NAME --config cluster-preferred-endpoint-type=hostname");
             }

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.config;
 
 import io.clusterjar.engine.util.InvalidNumberException;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.engine.util.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ final class ConfigValueCodec {
             case OOM_SCORES -> oomScores(text);
             case PERCENTILES -> percentiles(text);
             case SHUTDOWN -> shutdown(text, choices.length == 0 ? SHUTDOWN_FLAGS : choices);
-            case IPV4 -> IpAddresses.requireV4(text);
-            case IPV6 -> IpAddresses.requireV6(text);
+            case IPV4 -> ip(text, IpLiterals.isIpv4(text), "IPv4");
+            case IPV6 -> ip(text, IpLiterals.isIpv6(text), "IPv6");
             case FILE_NAME -> fileName(key, text);
             case HOST_NAME -> hostName(text);
             case NODE_NAME -> nodeName(text);
@@ -335,6 +336,13 @@ final class ConfigValueCodec {
         if (text.indexOf('/') >= 0 || text.indexOf('\\') >= 0) {
             throw new InvalidConfigException(key.configName() + " can't be a path, just a "
                     + (key == ConfigKey.APPENDDIRNAME ? "dirname" : "filename"));
+        }
+        return text;
+    }
+
+    private static String ip(String text, boolean isValid, String family) {
+        if (!text.isEmpty() && !isValid) {
+            throw new InvalidConfigException("Invalid " + family + " address");
         }
         return text;
     }

@@ -2,7 +2,7 @@ package io.clusterjar.engine.sentinel;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.LocalHosts;
-import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
+import io.clusterjar.engine.util.IpLiterals;
 import java.util.function.UnaryOperator;
 
 /** Translates the {@code host port} pairs in Sentinel event messages. */
@@ -14,7 +14,7 @@ final class EventAddresses {
         boolean changed = false;
         for (int i = 0; i + 1 < tokens.length; i++) {
             if (tokens[i + 1].matches("[0-9]{1,5}")
-                    && (InstanceAddress.isLiteral(tokens[i]) || names.contains(tokens[i]))) {
+                    && (IpLiterals.isScopedLiteral(tokens[i]) || names.contains(tokens[i]))) {
                 int port = Integer.parseInt(tokens[i + 1]);
                 if (port <= Address.MAX_PORT) {
                     Address original = new Address(tokens[i], port);

@@ -1,7 +1,7 @@
 package io.clusterjar.engine.sentinel;
 
-import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import io.clusterjar.engine.sentinel.monitor.ScriptProcess;
+import io.clusterjar.engine.util.IpLiterals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ public interface SentinelEnvironment {
     default @Nullable String resolve(String hostname) {
         return hostname.equalsIgnoreCase("localhost")
                 ? "127.0.0.1"
-                : InstanceAddress.isLiteral(hostname) ? hostname : null;
+                : IpLiterals.isScopedLiteral(hostname) ? hostname : null;
     }
 
     default boolean isExecutable(String path) {

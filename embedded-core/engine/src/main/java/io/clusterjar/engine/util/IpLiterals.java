@@ -1,6 +1,10 @@
 package io.clusterjar.engine.util;
 
-/** Distinguishes IP address literals from host names. */
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+
+/** Parses and classifies IP address literals. No method looks up a host name. */
 public final class IpLiterals {
     private IpLiterals() {}
 
@@ -9,7 +13,35 @@ public final class IpLiterals {
         return text.indexOf(':') >= 0 ? isIpv6(text) : isIpv4(text);
     }
 
-    private static boolean isIpv4(String text) {
+    /** Like {@link #isLiteral}, but an IPv6 address may have a {@code %} zone suffix. */
+    public static boolean isScopedLiteral(String text) {
+        return isLiteral(withoutZone(text));
+    }
+
+    /** Returns true for {@code localhost}, 127.0.0.0/8 and each spelling of {@code ::1}. */
+    public static boolean isLoopback(String host) {
+        if (host.indexOf(':') < 0) {
+            return host.startsWith("127.") ? isIpv4(host) : host.equalsIgnoreCase("localhost");
+        }
+        Optional<InetAddress> ip = parse(withoutZone(host));
+        return ip.isPresent() && ip.get().isLoopbackAddress();
+    }
+
+    /** Returns the address of a literal. A zone that names no interface of this machine gives none. */
+    public static Optional<InetAddress> parse(String text) {
+        try {
+            return isScopedLiteral(text) ? Optional.of(InetAddress.getByName(text)) : Optional.empty();
+        } catch (UnknownHostException unknownZone) {
+            return Optional.empty();
+        }
+    }
+
+    private static String withoutZone(String text) {
+        int zone = text.indexOf(':') < 0 ? -1 : text.indexOf('%');
+        return zone < 0 ? text : text.substring(0, zone);
+    }
+
+    public static boolean isIpv4(String text) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 4) {
             return false;
@@ -33,7 +65,7 @@ public final class IpLiterals {
         return true;
     }
 
-    private static boolean isIpv6(String text) {
+    public static boolean isIpv6(String text) {
         int gap = text.indexOf("::");
         if (gap >= 0 && text.indexOf("::", gap + 1) >= 0) {
             return false;

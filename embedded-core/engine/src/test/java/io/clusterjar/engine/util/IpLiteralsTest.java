@@ -18,4 +18,16 @@ class IpLiteralsTest {
     void shouldRejectAnAddressWhenItIsMalformed(String text) {
         assertThat(IpLiterals.isLiteral(text)).isFalse();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "127.9.8.7", "LocalHost", "::1", "0:0:0:0:0:0:0:1", "::1%lo", "::ffff:7f00:1"})
+    void shouldRecogniseLoopbackInEachSpelling(String host) {
+        assertThat(IpLiterals.isLoopback(host)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.example.com", "128.0.0.1", "0.0.0.0", "::", "::2", "::*", "fe80::1%lo", ""})
+    void shouldNotTakeOtherHostsForLoopback(String host) {
+        assertThat(IpLiterals.isLoopback(host)).isFalse();
+    }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.os;
 
+import io.clusterjar.engine.util.IpLiterals;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,10 +9,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 
 /**
  * Resolves host names without blocking, and keeps the last good answer for each. A request returns what is known, and
@@ -39,8 +40,6 @@ public final class NameResolver implements AutoCloseable {
     /** How long after its last use a failing name is reported. It exceeds the timeout of a connect. */
     static final long IN_USE_MS = 120_000;
 
-    private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){4}");
-
     private final LongSupplier clockNs;
     private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
     private NameService service;
@@ -66,17 +65,11 @@ public final class NameResolver implements AutoCloseable {
 
     /** Returns the addresses of a host name or an IP address. Never blocks. */
     public Answer resolve(String host) {
-        if (IPV4.matcher(host + ".").matches()) {
-            return new Answer(List.of(host), false);
-        } else if (host.indexOf(':') < 0) {
-            return resolveName(host);
+        if (host.indexOf(':') < 0) {
+            return IpLiterals.isIpv4(host) ? new Answer(List.of(host), false) : resolveName(host);
         }
-        try {
-            String bracketed = host.startsWith("[") ? host : "[" + host + "]"; // which the JDK never looks up
-            return new Answer(List.of(InetAddress.getByName(bracketed).getHostAddress()), false);
-        } catch (UnknownHostException invalid) {
-            return new Answer(List.of(), false);
-        }
+        Optional<InetAddress> ip = IpLiterals.parse(host.replaceFirst("^\\[(.*)]$", "$1"));
+        return new Answer(ip.map(InetAddress::getHostAddress).stream().toList(), false);
     }
 
     private synchronized Answer resolveName(String host) {

@@ -3,8 +3,8 @@ package io.clusterjar.runtime.os;
 import io.clusterjar.engine.port.net.IpFormat;
 import io.clusterjar.engine.sentinel.ExitedScript;
 import io.clusterjar.engine.sentinel.SentinelEnvironment;
-import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import io.clusterjar.engine.sentinel.monitor.ScriptProcess;
+import io.clusterjar.engine.util.IpLiterals;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -47,7 +47,7 @@ public record SystemSentinelEnvironment(boolean runsScripts, Path directory) imp
      * a different server.
      */
     private static boolean isCanonicalLiteral(String host) {
-        return InstanceAddress.isLiteral(host) && (host.indexOf(':') < 0 || host.indexOf('%') >= 0);
+        return IpLiterals.isScopedLiteral(host) && (host.indexOf(':') < 0 || host.indexOf('%') >= 0);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.clusterjar.runtime.tls;
 
 import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
+import io.clusterjar.engine.util.IpLiterals;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,6 @@ public final class CertificateAuthority {
     /** Some systems reject certificates with a longer lifetime. */
     private static final Duration VALIDITY = Duration.ofDays(800);
 
-    private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
     private static final int DNS_FIELD = 2;
     private static final int IP_FIELD = 7;
 
@@ -168,14 +165,9 @@ public final class CertificateAuthority {
     }
 
     private static byte[] host(String host) {
-        if (!IP.matcher(host).matches()) {
-            return Der.field(DNS_FIELD, false, host.getBytes(StandardCharsets.US_ASCII));
-        }
-        try {
-            return Der.field(IP_FIELD, false, InetAddress.getByName(host).getAddress());
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("host=" + host + " is not a valid IP address", e);
-        }
+        return IpLiterals.parse(host)
+                .map(ip -> Der.field(IP_FIELD, false, ip.getAddress()))
+                .orElseGet(() -> Der.field(DNS_FIELD, false, host.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private X509Certificate certificate(String subject, PublicKey key, Period period, byte[]... extensions)

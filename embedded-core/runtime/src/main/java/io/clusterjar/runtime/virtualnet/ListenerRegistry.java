@@ -3,6 +3,7 @@ package io.clusterjar.runtime.virtualnet;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.util.IpLiterals;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,8 +68,7 @@ public final class ListenerRegistry {
         if (localHosts.contains(at.host())) {
             return entry != null && entry.isOpen() ? entry : findCovering(at);
         }
-        if (entry != null && entry.isOpen()
-                || !at.host().startsWith("127.") && !at.host().equals("::1")) {
+        if (entry != null && entry.isOpen() || !IpLiterals.isLoopback(at.host())) {
             return entry;
         }
         // A wildcard listener matches loopback addresses only; other addresses may belong to other machines.

@@ -45,6 +45,7 @@ class DependentModulesArchitectureTest {
                             ".engine.port.memory",
                             ".engine.port.net",
                             ".engine.protocol",
+                            ".engine.util",
                             ".internal.deployment",
                             ".internal.managed",
                             ".internal.simulation.app",

@@ -5,6 +5,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.agent.internal.dns.EndpointNames;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.deployment.Server;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -14,7 +15,6 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +27,6 @@ public final class HostHooks {
     private static final String LOCALHOST = "localhost";
     private static final List<String> ANNOUNCED_NAMES =
             List.of("cluster-announce-hostname", "cluster-announce-ip", "replica-announce-ip");
-    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-
-    /** What the JDK parses or rejects without a lookup: an IPv4 literal, anything with a colon, and no name. */
-    private static final Pattern LITERAL = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET + "|.*:.*|");
 
     private HostHooks() {}
 
@@ -43,8 +39,11 @@ public final class HostHooks {
         return Task.running() != null;
     }
 
+    /** The JDK itself parses or rejects an IPv4 literal, anything with a colon, and an empty name. */
     public static boolean needsLookup(@Nullable String host) {
-        return Task.running() != null && host != null && !LITERAL.matcher(host).matches();
+        return Task.running() != null
+                && host != null
+                && !(host.isEmpty() || host.contains(":") || IpLiterals.isIpv4(host));
     }
 
     public static InetAddress[] lookUp(String host) throws UnknownHostException {

@@ -45,7 +45,7 @@ final class AddressProblems {
         if (address.obstacle() != null) {
             return address.obstacle();
         }
-        Reason problem = machines.stream().allMatch(Hosts::isLoopback) ? null : findUnreachable(seen, local);
+        Reason problem = machines.stream().allMatch(Hosts::isLoopbackOrWildcard) ? null : findUnreachable(seen, local);
         if (problem == null && !local.isEmpty() && wrongSinceMs != null && redirects() == null) {
             wrongSinceMs = null;
         }
@@ -116,7 +116,7 @@ final class AddressProblems {
                     for (Object field : (List<?>) range) {
                         if (field instanceof List<?> copy && copy.get(0) instanceof String host) {
                             Address target = new Address(host, ((Number) copy.get(1)).intValue());
-                            if (Hosts.isLoopback(target)) {
+                            if (Hosts.isLoopbackOrWildcard(target)) {
                                 return target;
                             }
                         }

@@ -13,6 +13,7 @@ import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
 import java.lang.System.Logger.Level;
@@ -136,8 +137,7 @@ public final class ClusterLauncher {
     private static void announceBoundAddress(NodeSettings.Resolved resolved) {
         String bind = resolved.config().text(ConfigKey.BIND);
         if (!resolved.sets(ConfigKey.CLUSTER_ANNOUNCE_IP)
-                && bind.matches("[0-9.]+|.*:[0-9a-fA-F:]*")
-                && !bind.contains(" ")
+                && IpLiterals.isLiteral(bind)
                 && !new Address(bind, 0).isWildcard()) {
             resolved.config().set(ConfigKey.CLUSTER_ANNOUNCE_IP, bind);
         }

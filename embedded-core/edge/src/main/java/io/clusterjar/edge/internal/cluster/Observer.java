@@ -111,7 +111,7 @@ final class Observer {
         return reports.stream()
                 .filter(node -> machine.nodes().contains(node.address()))
                 .map(node -> node.self().address().withPort(machine.address().port()))
-                .filter(address -> Hosts.isIp(address) && !Hosts.isLoopback(address))
+                .filter(address -> Hosts.isIp(address) && !Hosts.isLoopbackOrWildcard(address))
                 .findFirst()
                 .orElse(machine.address());
     }

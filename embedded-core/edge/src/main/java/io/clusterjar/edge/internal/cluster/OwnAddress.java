@@ -94,7 +94,7 @@ final class OwnAddress {
                 .filter(peer -> peer.port() == nodes.get(0).clientAddress().port())
                 .toList();
         Address loopback =
-                entries.stream().filter(Hosts::isLoopback).findFirst().orElse(null);
+                entries.stream().filter(Hosts::isLoopbackOrWildcard).findFirst().orElse(null);
         boolean listsLoopback = loopback != null && hasRemotePeer;
         Address found = bindsOneIp && !listsLoopback ? null : search(entries, own);
         Address reached = found == null || isConfigured ? found : askOthers(found, peers, own);
@@ -114,7 +114,7 @@ final class OwnAddress {
 
         if (!isConfigured) {
             Address chosen = reached != null ? reached : guess(formerAddresses(observed, own), own);
-            if (chosen != null && !Hosts.isLoopback(chosen) && !chosen.equals(announced)) {
+            if (chosen != null && !Hosts.isLoopbackOrWildcard(chosen) && !chosen.equals(announced)) {
                 announced = chosen;
                 announcedIsOnThisHost = Hosts.isOnThisHost(chosen);
             }
@@ -127,7 +127,7 @@ final class OwnAddress {
     }
 
     private boolean isUsable(@Nullable Address address) {
-        return address != null && (isConfigured || !Hosts.isLoopback(address));
+        return address != null && (isConfigured || !Hosts.isLoopbackOrWildcard(address));
     }
 
     /** Returns {@code found} if another machine lists it too, or else the address at which they list this one. */
@@ -137,9 +137,9 @@ final class OwnAddress {
         }
         Set<Address> candidates = new LinkedHashSet<>();
         for (Address peer : peers) {
-            if (!peer.equals(found) && !Hosts.isLoopback(peer)) {
+            if (!peer.equals(found) && !Hosts.isLoopbackOrWildcard(peer)) {
                 List<Address> listed = peersOf(peer);
-                if (!Hosts.isLoopback(found) && listed.contains(found)) {
+                if (!Hosts.isLoopbackOrWildcard(found) && listed.contains(found)) {
                     confirmed = found;
                     return found;
                 }
@@ -149,7 +149,7 @@ final class OwnAddress {
         if (candidates.isEmpty() && announced != null && !peers.contains(announced)) {
             candidates.add(announced); // no other machine replies, so keep the address that they listed
         }
-        candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopback(each));
+        candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopbackOrWildcard(each));
         confirmed = guess(candidates, own);
         return Objects.requireNonNullElse(confirmed, found);
     }
@@ -180,7 +180,7 @@ final class OwnAddress {
                 .map(home -> new Address(home.replaceAll("^\\[|]?:\\d*$", ""), port));
         return Stream.concat(Stream.ofNullable(observed), homes)
                 .distinct()
-                .filter(address -> !Hosts.isLoopback(address))
+                .filter(address -> !Hosts.isLoopbackOrWildcard(address))
                 .toList();
     }
 
@@ -202,7 +202,7 @@ final class OwnAddress {
         return candidates.stream()
                 .filter(candidate -> !candidate.equals(announced))
                 .sorted(Comparator.comparing((Address each) -> !Hosts.isOnThisHost(each))
-                        .thenComparing(Hosts::isLoopback))
+                        .thenComparing(Hosts::isLoopbackOrWildcard))
                 .filter(candidate -> answersAt(candidate, own))
                 .findFirst()
                 .orElse(null);

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.machine;
 
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.SocketConnection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,6 @@ public record UpstreamSettings(
     /** Returns {@code host:port}, without the credentials. */
     @Override
     public String toString() {
-        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+        return new Address(host, port).toBracketedString();
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.port.net;
 
+import io.clusterjar.engine.util.IpLiterals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public record Address(String host, int port) {
     }
 
     public boolean isLoopback() {
-        return host.startsWith("127.") || host.equals("::1") || host.equals("localhost") || isUnixSocket();
+        return IpLiterals.isLoopback(host) || isUnixSocket();
     }
 
     /** Returns true if this is the absolute path of a Unix domain socket, which Redis shows with port 0. */

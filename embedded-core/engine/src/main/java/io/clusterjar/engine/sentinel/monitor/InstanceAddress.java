@@ -1,6 +1,5 @@
 package io.clusterjar.engine.sentinel.monitor;
 
-import io.clusterjar.engine.util.IpLiterals;
 import java.util.Locale;
 
 /**
@@ -12,12 +11,6 @@ import java.util.Locale;
  */
 public record InstanceAddress(String hostname, String ip, int port) {
     static final int MAX_PORT = 65_535;
-
-    /** Returns true for an IP literal. An IPv6 address may have a {@code %} zone suffix. */
-    public static boolean isLiteral(String host) {
-        int zone = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
-        return IpLiterals.isLiteral(zone < 0 ? host : host.substring(0, zone));
-    }
 
     boolean hasSameIpAndPort(InstanceAddress other) {
         return port == other.port && ip.equalsIgnoreCase(other.ip);

@@ -2,6 +2,7 @@ package io.clusterjar.engine.sentinel.monitor;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.util.IpLiterals;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -105,7 +106,7 @@ final class SentinelState {
     /** Returns the IP address, or null. Names resolve only if {@code resolve-hostnames} is enabled. */
     @Nullable
     String resolve(String hostname) {
-        return resolveHostnames || InstanceAddress.isLiteral(hostname) ? actions.resolve(hostname) : null;
+        return resolveHostnames || IpLiterals.isScopedLiteral(hostname) ? actions.resolve(hostname) : null;
     }
 
     boolean matchesHost(InstanceAddress address, String hostname) {
