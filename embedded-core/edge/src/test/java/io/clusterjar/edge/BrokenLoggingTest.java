@@ -27,7 +27,7 @@ class BrokenLoggingTest {
     /** The argument is the logger whose handler throws, or {@code finder} if every look-up fails to link. */
     @ParameterizedTest
     @ValueSource(strings = {"finder", "io.clusterjar", "io.clusterjar.node"})
-    void shouldKeepNodesRunningAndReportTheFailureOnce(String broken, @TempDir Path directory) throws Exception {
+    void shouldKeepNodesRunningAndReportTheFailureOncePerLogger(String broken, @TempDir Path directory) throws Exception {
         List<String> command = OtherJvm.command(
                 System.getProperty("java.home"),
                 List.of("-XX:TieredStopAtLevel=1"),
@@ -48,8 +48,8 @@ class BrokenLoggingTest {
 
             assertThat(jvm.waitFor()).as(errors).isZero();
             assertThat(errors)
-                    .containsOnlyOnce("clusterjar: logging has failed")
-                    .containsOnlyOnce(CAUSE);
+                    .containsOnlyOnce("clusterjar: logging has failed, so messages of io.clusterjar.node are lost")
+                    .contains(CAUSE);
         } finally {
             jvm.destroyForcibly();
         }

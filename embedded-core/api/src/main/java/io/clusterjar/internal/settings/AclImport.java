@@ -7,11 +7,9 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.util.Bytes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.clusterjar.engine.util.Digests;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -269,11 +267,7 @@ final class AclImport {
         }
     }
 
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Bytes.latin1(text)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("Every JVM has SHA-256", e);
-        }
+    private static String sha256(String byteString) {
+        return Digests.sha256Hex(Bytes.latin1(byteString));
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.engine.acl;
 import io.clusterjar.engine.acl.Denial.Reason;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -124,7 +124,7 @@ public final class User {
     private static String hash(String rule) {
         String value = rule.substring(1);
         if (rule.charAt(0) == '>' || rule.charAt(0) == '<') {
-            return hash(Bytes.latin1(value));
+            return Digests.sha256Hex(Bytes.latin1(value));
         }
         boolean valid = value.length() == HASH_DIGITS;
         for (int i = 0; i < value.length(); i++) {
@@ -137,14 +137,6 @@ public final class User {
                             + "characters");
         }
         return value;
-    }
-
-    private static String hash(byte[] password) {
-        try {
-            return Bytes.hex(MessageDigest.getInstance("SHA-256").digest(password));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("SHA-256 is not available in this JVM", e);
-        }
     }
 
     private AclSelector selector(String rules) {
@@ -180,7 +172,7 @@ public final class User {
             return true;
         }
         boolean matched = false;
-        byte[] given = Bytes.latin1(hash(password));
+        byte[] given = Bytes.latin1(Digests.sha256Hex(password));
         for (String known : passwords) {
             matched |= MessageDigest.isEqual(given, Bytes.latin1(known)); // constant-time comparison
         }

@@ -10,6 +10,7 @@ import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.lua.value.JavaFunction;
@@ -401,6 +402,6 @@ final class RedisLibrary implements LazyFunction.Library {
         byte[] text = value instanceof LuaString || value instanceof Double
                 ? call.string(1).bytes()
                 : Bytes.EMPTY;
-        call.returns(LuaString.of(Sha1.hex(text, 0, text.length)));
+        call.returns(LuaString.of(Digests.sha1Hex(text)));
     }
 }

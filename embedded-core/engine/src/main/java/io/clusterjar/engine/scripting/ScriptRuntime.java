@@ -17,6 +17,7 @@ import io.clusterjar.engine.profile.ScriptFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Digests;
 import io.clusterjar.lua.library.MathLibrary;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
@@ -208,7 +209,7 @@ final class ScriptRuntime {
     CompiledScript load(Args args, int argIndex, boolean byEval) {
         ServerProfile profile = env.config().profile();
         byte[] source = args.copy(argIndex);
-        CompiledScript script = cache.findBySha(Sha1.hex(source, 0, source.length));
+        CompiledScript script = cache.findBySha(Digests.sha1Hex(source));
         if (script == null) {
             script = compile(env, sandbox(), source);
             cache.add(script);
@@ -227,14 +228,14 @@ final class ScriptRuntime {
         Shebang shebang = Shebang.parse(env.config().profile(), source, 0, source.length);
         try {
             return new CompiledScript(
-                    Sha1.hex(source, 0, source.length),
+                    Digests.sha1Hex(source),
                     source,
                     shebang.flags(),
                     sandbox.lua.load(LuaSandbox.CHUNK, LuaString.of(shebang.strip(source))));
         } catch (LuaError error) {
             throw new CommandError("ERR Error compiling script (new function): " + error.getMessage());
         } catch (RuntimeException unexpected) {
-            String name = Sha1.hex(source, 0, source.length);
+            String name = Digests.sha1Hex(source);
             throw new CommandError("ERR Error compiling script (new function): "
                     + LuaSandbox.logInternalError(env.log(), name, unexpected));
         }

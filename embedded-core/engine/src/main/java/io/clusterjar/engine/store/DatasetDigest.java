@@ -3,8 +3,8 @@ package io.clusterjar.engine.store;
 import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Computes the digest of {@code DEBUG DIGEST}, bit for bit as Redis does. The result is independent of encodings and
@@ -25,11 +25,7 @@ public final class DatasetDigest {
     /** Creates the digest of a server version. Valkey's ignores hash field TTLs. */
     public DatasetDigest(ServerProfile profile) {
         marksFieldTtls = !profile.has(HashFeature.VALKEY_FIELD_EXPIRY);
-        try {
-            hash = MessageDigest.getInstance("SHA-1");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("SHA-1 is not available in this JVM", e);
-        }
+        hash = Digests.of("SHA-1");
     }
 
     private DatasetDigest(MessageDigest hash) {

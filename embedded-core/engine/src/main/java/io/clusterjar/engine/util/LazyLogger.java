@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A logger that is looked up on first use. Initialising logging takes longer than starting a cluster, and a healthy
  * cluster logs nothing.
  *
- * <p>A failure of the user's logging set-up does not reach the caller. It is reported once on standard error.
+ * <p>A failure of the user's logging set-up does not reach the caller. Each instance reports its first one on
+ * standard error.
  */
 public final class LazyLogger implements System.Logger {
     private final String name;
@@ -81,29 +82,10 @@ public final class LazyLogger implements System.Logger {
     }
 
     private void onFailure(Throwable failure) {
-        if (!CommonFailure.IS_REPORTED && !hasFailed.getAndSet(true)) {
-            report(failure);
+        if (!hasFailed.getAndSet(true)) {
+            System.err.println("clusterjar: logging has failed, so messages of " + name + " are lost. The servers keep"
+                    + " running. Correct the logging set-up of this JVM:");
+            failure.printStackTrace(System.err);
         }
-    }
-
-    private static void report(Throwable failure) {
-        System.err.println("clusterjar: logging has failed, so log messages are lost. The servers keep running."
-                + " Correct the logging set-up of this JVM:");
-        failure.printStackTrace(System.err);
-    }
-
-    private static boolean reportIfAnyLoggerFails() {
-        try {
-            System.getLogger("io.clusterjar").log(Level.WARNING, "A log message was lost; see standard error");
-            return false;
-        } catch (Throwable e) { // an error here would make CommonFailure unusable
-            report(e);
-            return true;
-        }
-    }
-
-    /** Reports a failure that affects all loggers. The JVM initialises this class once, at the first failure. */
-    private static final class CommonFailure {
-        static final boolean IS_REPORTED = reportIfAnyLoggerFails();
     }
 }

@@ -11,8 +11,8 @@ import io.clusterjar.engine.store.StreamId;
 import io.clusterjar.engine.store.StreamProducers;
 import io.clusterjar.engine.store.StreamValue;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +81,7 @@ final class StreamIdempotency {
 
     /** Hashes the field-value pairs. Their order does not affect the result. */
     private static byte[] contentId(Args args, int from) {
-        MessageDigest sha1;
-        try {
-            sha1 = MessageDigest.getInstance("SHA-1");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-1 is not available", e);
-        }
+        MessageDigest sha1 = Digests.of("SHA-1");
         long low = 0;
         long high = 0;
         byte[] length = new byte[Integer.BYTES];

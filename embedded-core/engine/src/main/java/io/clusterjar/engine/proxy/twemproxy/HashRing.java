@@ -2,6 +2,7 @@ package io.clusterjar.engine.proxy.twemproxy;
 
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ interface HashRing {
 
         Ketama(List<RingEntry> members) {
             int totalWeight = members.stream().mapToInt(RingEntry::weight).sum();
-            MessageDigest md5 = KeyHash.md5();
+            MessageDigest md5 = Digests.of("MD5");
             long[] entries = new long[0];
             for (RingEntry member : members) {
                 int first = entries.length;

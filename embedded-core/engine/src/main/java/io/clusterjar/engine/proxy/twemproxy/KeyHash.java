@@ -2,9 +2,9 @@ package io.clusterjar.engine.proxy.twemproxy;
 
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import io.clusterjar.engine.util.TextHash;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32;
 
 /**
@@ -30,7 +30,7 @@ enum KeyHash {
     MD5 {
         @Override
         int of(byte[] buffer, int offset, int length) {
-            MessageDigest digest = md5();
+            MessageDigest digest = Digests.of("MD5");
             digest.update(buffer, offset, length);
             return Bytes.intLe(digest.digest(), 0);
         }
@@ -169,15 +169,6 @@ enum KeyHash {
 
     /** Hashes a non-empty range. */
     abstract int of(byte[] buffer, int offset, int length);
-
-    static MessageDigest md5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(
-                    "MD5 is unavailable on this JVM, but twemproxy needs it to distribute keys", e);
-        }
-    }
 
     /** Reads up to four bytes as a little-endian number. */
     static int readPartialInt(byte[] buffer, int at, int count) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Digests;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.EmbeddedRedisParameter;
 import io.clusterjar.testing.RealRedis;
@@ -105,6 +106,6 @@ class ScriptVersionsLikeRedisTest {
 
     private static String sha(String script) {
         byte[] source = Bytes.latin1(script);
-        return Sha1.hex(source, 0, source.length);
+        return Digests.sha1Hex(source);
     }
 }
