@@ -76,7 +76,7 @@ final class Exchange {
             checkMediaType();
         }
         try {
-            return TextDecoder.text("The body", body);
+            return TextDecoder.text("body", body);
         } catch (IllegalArgumentException e) {
             throw new ApiException(400, "malformed-json", String.valueOf(e.getMessage()), null);
         }

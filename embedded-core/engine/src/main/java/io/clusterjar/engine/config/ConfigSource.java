@@ -36,7 +36,11 @@ public final class ConfigSource {
             throw new IllegalArgumentException(
                     name + " exceeds the size limit for configuration files of " + MAX_BYTES + " bytes");
         }
-        return new ConfigSource(name, TextDecoder.byteString(name, convertStored(content)));
+        String text = TextDecoder.byteString(name, convertStored(content));
+        if (text.endsWith("\u001a")) { // invisible, and it could become part of the last value
+            throw new IllegalArgumentException(name + " ends with Ctrl-Z, as Windows' copy command writes; remove it");
+        }
+        return new ConfigSource(name, text);
     }
 
     /**

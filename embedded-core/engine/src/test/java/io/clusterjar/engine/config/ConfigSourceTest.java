@@ -69,6 +69,9 @@ class ConfigSourceTest {
                 .isThrownBy(() -> decode("a 1\nb\0 \0002\0\n"))
                 .withMessageStartingWith("a.conf:2: the line contains a NUL byte");
         assertThatIllegalArgumentException()
+                .isThrownBy(() -> decode("requirepass secret\u001a"))
+                .withMessageStartingWith("a.conf ends with Ctrl-Z");
+        assertThatIllegalArgumentException()
                 .isThrownBy(() -> decode("\u00ff\u00fea\0b"))
                 .withMessage("a.conf is not valid UTF-16; save the text as UTF-8");
     }
