@@ -282,7 +282,7 @@ class ExportTest {
                     .ok();
             advance(api, "2s");
             api.delete("/v1/chaos").ok();
-            api.post("/v1/chaos", "{'text':'@1000+9000 pause node-4\\n@2000+9000 pause node-5'}")
+            api.post("/v1/chaos", "{'text':'\ufeff@1000+9000 pause node-4\\n@2000+9000 pause node-5'}")
                     .ok();
             advance(api, "3s");
             api.post("/v1/chaos", "{'text':'" + "x".repeat(20_001) + "'}").error(400);
