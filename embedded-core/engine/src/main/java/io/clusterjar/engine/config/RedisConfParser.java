@@ -301,7 +301,7 @@ public final class RedisConfParser {
             config.setByteString(name, value);
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            String valuePrefix = "=" + ServerConfig.valueText(value) + ": "; // omitted, because the report already shows the line
+            String valuePrefix = "=" + ServerConfig.valueText(value) + ": "; // omitted: the report shows the line
             int end = reason.indexOf(valuePrefix);
             String problem = end < 0 ? reason : reason.substring(end + valuePrefix.length());
             if (reason.startsWith("Unknown parameter ")) {
