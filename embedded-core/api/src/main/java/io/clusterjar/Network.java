@@ -1,12 +1,12 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.NetworkFaults;
 import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.internal.fault.spec.FaultTable;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.check.Invariant;
@@ -15,6 +14,7 @@ import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.Selector;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -97,8 +97,11 @@ class InstanceFaultsTest {
 
         assertThat(failure.remark()).isEmpty();
         assertThat(shrunk.after().plan().steps()).hasSize(1);
-        String paused =
-                shrunk.after().plan().steps().get(0).fault().arguments().values().stream().filter(Selector.class::isInstance).flatMap(side -> ((Selector) side).clientNames().stream()).findFirst().orElseThrow();
+        String paused = shrunk.after().plan().steps().get(0).fault().arguments().values().stream()
+                .filter(Selector.class::isInstance)
+                .flatMap(side -> ((Selector) side).clientNames().stream())
+                .findFirst()
+                .orElseThrow();
         assertThat(shrunk.after().report()).contains("pause client(" + paused + ")", paused + " running last error: ");
         assertThat(simulation.replay(shrunk.after().replayLine())).isEqualTo(shrunk.after());
         assertThat(shrunk.simulation().timelineOf(shrunk.after()).jsonLines())

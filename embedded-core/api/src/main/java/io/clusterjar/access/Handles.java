@@ -1,17 +1,17 @@
 package io.clusterjar.access;
 
-import java.util.Map;
-import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.ClientView;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.Timeline;
+import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.settings.NodeSettings;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Map;
 
 /**
  * Finds the internal object behind a handle. It reads private fields, because public
@@ -44,7 +44,8 @@ public final class Handles {
 
     /** Frees the ports and the name of a client view. Its connections stay open. */
     public static void removeView(RedisDeployment owner, ClientView handle) {
-        var view = (ClientViews.View) field(ClientView.class, "view", ClientViews.View.class).get(handle);
+        var view = (ClientViews.View)
+                field(ClientView.class, "view", ClientViews.View.class).get(handle);
         deployment(owner).views().remove(view);
         ((Map<?, ?>) field(RedisDeployment.class, "viewHandles", Map.class).get(owner)).remove(view);
     }

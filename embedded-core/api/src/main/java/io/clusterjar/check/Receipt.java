@@ -1,6 +1,5 @@
 package io.clusterjar.check;
 
-import io.clusterjar.ClusterNode;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,8 +1,7 @@
 package io.clusterjar.simulation;
 
-import java.util.stream.Collectors;
-import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The single line, printed with each failure, that identifies a run for {@link Simulation#replay}.

@@ -2,17 +2,9 @@ package io.clusterjar.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.simulation.plan.FaultSource;
-import io.clusterjar.internal.fault.spec.Selectors;
-import io.clusterjar.internal.fault.spec.FaultTable;
-import io.clusterjar.internal.fault.spec.FaultType;
-import io.clusterjar.internal.fault.spec.Parameter;
-import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.Selector;
-import java.io.IOException;
+import io.clusterjar.simulation.plan.FaultSource;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

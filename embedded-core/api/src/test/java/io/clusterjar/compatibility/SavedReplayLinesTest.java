@@ -1,15 +1,15 @@
 package io.clusterjar.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import org.junit.jupiter.params.provider.ValueSource;
+
 import io.clusterjar.simulation.ReplayLine;
 import io.clusterjar.simulation.SeedResult;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replay lines that a release printed still parse, select the same faults and produce the same run. */
 class SavedReplayLinesTest {

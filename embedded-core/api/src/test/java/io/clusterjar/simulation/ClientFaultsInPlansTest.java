@@ -9,8 +9,6 @@ import io.clusterjar.simulation.client.NotReachedException;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultSpec;
-import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,8 +153,7 @@ class ClientFaultsInPlansTest {
             only.execute("CLUSTER", "DELSLOTSRANGE", "0", "16383");
 
             assertThat(PlanSteps.inject(cluster, "crash replica(k)").isActive()).isFalse();
-            assertThat(PlanSteps.inject(cluster, "crash master(k)").isActive())
-                    .isFalse();
+            assertThat(PlanSteps.inject(cluster, "crash master(k)").isActive()).isFalse();
         }
     }
 }

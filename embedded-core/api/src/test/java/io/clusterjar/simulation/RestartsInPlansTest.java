@@ -9,7 +9,6 @@ import io.clusterjar.Fault;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;

@@ -38,7 +38,9 @@ class StandaloneSimulationTest {
                 .run();
 
         result.assertPassed();
-        assertThat(result.coverage()).doesNotContainKeys("fault-failover", "fault-hold-messages", "fault-drop-messages", "fault-duplicate-messages");
+        assertThat(result.coverage())
+                .doesNotContainKeys(
+                        "fault-failover", "fault-hold-messages", "fault-drop-messages", "fault-duplicate-messages");
     }
 
     @Test

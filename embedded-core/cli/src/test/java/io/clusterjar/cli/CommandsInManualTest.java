@@ -17,8 +17,11 @@ import picocli.CommandLine;
 class CommandsInManualTest {
     /** The options of other programs, and the directives of the server, that the manual shows on their own. */
     private static final Set<String> FOREIGN = Set.of(
-            "--enable-final-field-mutation", "--loadmodule", "--replicaof",
-            "--sun-misc-unsafe-memory-access", "--write");
+            "--enable-final-field-mutation",
+            "--loadmodule",
+            "--replicaof",
+            "--sun-misc-unsafe-memory-access",
+            "--write");
 
     /** The arguments of the tool, after its name at the start of a line or after its jar. */
     private static final String ARGUMENTS = "(?m)(?:^ *clusterjar|clusterjar\\.jar) ((?:[a-z]|--).*)";
@@ -34,7 +37,8 @@ class CommandsInManualTest {
     @Test
     void shouldShowOnlyCommandLinesWhoseCommandAndOptionsExist() {
         Manual manual = Manual.read();
-        String code = String.join("\n", manual.codeBlocks().text(), manual.inlineCode().text());
+        String code = String.join(
+                "\n", manual.codeBlocks().text(), manual.inlineCode().text());
 
         assertThat(new Manual(code.replace("\\\n", " ")).find(ARGUMENTS))
                 .allSatisfy(CommandsInManualTest::assertExists);
@@ -51,7 +55,9 @@ class CommandsInManualTest {
     private static void assertExists(String arguments) {
         CommandLine command = TOOL;
         List<String> words = new ArrayList<>(List.of(arguments.split(" +")));
-        while (!command.getSubcommands().isEmpty() && !words.isEmpty() && words.get(0).matches("[a-z][a-z-]*")) {
+        while (!command.getSubcommands().isEmpty()
+                && !words.isEmpty()
+                && words.get(0).matches("[a-z][a-z-]*")) {
             assertThat(command.getSubcommands().keySet()).contains(words.get(0));
             command = command.getSubcommands().get(words.remove(0));
         }

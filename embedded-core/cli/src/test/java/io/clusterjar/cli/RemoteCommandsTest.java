@@ -325,9 +325,7 @@ class RemoteCommandsTest {
             assertThat(run("chaos standard").fails(1)).contains("Another plan is running");
 
             run("chaos --stop").succeeds();
-            assertThat(cluster.activeFaults())
-                    .extracting(ActiveFault::kind)
-                    .containsExactly(ActiveFault.Kind.FREEZE);
+            assertThat(cluster.activeFaults()).extracting(ActiveFault::kind).containsExactly(ActiveFault.Kind.FREEZE);
         }
         Files.writeString(file, "@1000+5000 pause node-4", Charset.forName("UTF-16LE"));
         assertThat(run("chaos", "--file", file.toString()).fails(2)).contains("without a byte order mark");

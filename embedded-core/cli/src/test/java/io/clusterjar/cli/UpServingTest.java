@@ -69,8 +69,7 @@ class UpServingTest {
     @Test
     void shouldServeOneMasterWithReplicasBehindAPasswordWhenStandalone() throws Exception {
         int port = FreePorts.consecutive(2);
-        try (Invocation server =
-                up("--standalone", "--port", "" + port, "--replicas", "1", "--password", "secret")) {
+        try (Invocation server = up("--standalone", "--port", "" + port, "--replicas", "1", "--password", "secret")) {
             assertThat(server.out())
                     .contains("127.0.0.1:" + port + "  master\n")
                     .contains("127.0.0.1:" + (port + 1) + "  replica of 127.0.0.1:" + port)

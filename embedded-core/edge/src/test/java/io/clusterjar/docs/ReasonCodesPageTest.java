@@ -235,10 +235,7 @@ class ReasonCodesPageTest {
                         "Start the missing machines, or wait for a resync. Otherwise check the MTU, and that each disk"
                                 + " has space for a snapshot. Begin with the master's machine.");
             case UNKNOWN ->
-                row(
-                        "Only in `status`: the server reports no health",
-                        "See its `state`",
-                        "Read the reason's text.");
+                row("Only in `status`: the server reports no health", "See its `state`", "Read the reason's text.");
         };
     }
 }

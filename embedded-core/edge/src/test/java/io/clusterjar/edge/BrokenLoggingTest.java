@@ -27,7 +27,8 @@ class BrokenLoggingTest {
     /** The argument is the logger whose handler throws, or {@code finder} if every look-up fails to link. */
     @ParameterizedTest
     @ValueSource(strings = {"finder", "io.clusterjar", "io.clusterjar.node"})
-    void shouldKeepNodesRunningAndReportTheFailureOncePerLogger(String broken, @TempDir Path directory) throws Exception {
+    void shouldKeepNodesRunningAndReportTheFailureOncePerLogger(String broken, @TempDir Path directory)
+            throws Exception {
         List<String> command = OtherJvm.command(
                 System.getProperty("java.home"),
                 List.of("-XX:TieredStopAtLevel=1"),

@@ -131,7 +131,9 @@ final class BindWatch implements Runnable {
     }
 
     private static boolean isInScopeOf(Address current, Address other) {
-        return IpLiterals.parse(other.host()).filter(InetAddress::isAnyLocalAddress).isEmpty()
+        return IpLiterals.parse(other.host())
+                        .filter(InetAddress::isAnyLocalAddress)
+                        .isEmpty()
                 && other.isLoopback() == current.isLoopback();
     }
 

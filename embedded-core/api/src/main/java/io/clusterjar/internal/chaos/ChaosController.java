@@ -1,7 +1,5 @@
 package io.clusterjar.internal.chaos;
 
-import io.clusterjar.internal.fault.spec.SelectorText;
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
@@ -10,6 +8,8 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.NodeFaults;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.plan.TopologyCheck;

@@ -4,9 +4,7 @@ import io.clusterjar.ChaosSpec;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultStep;
 import java.math.BigDecimal;
-import java.util.stream.Collectors;
 
 /** Formats a run as the attributes of a chaos annotation, in Java syntax. */
 final class ChaosText {

@@ -1,7 +1,5 @@
 package io.clusterjar.internal.fault;
 
-import io.clusterjar.internal.fault.spec.SelectorText;
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -9,6 +7,8 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultArgumentException;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.simulation.app.AppInstance;

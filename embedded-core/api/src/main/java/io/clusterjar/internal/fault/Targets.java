@@ -1,11 +1,11 @@
 package io.clusterjar.internal.fault;
 
-import io.clusterjar.internal.fault.spec.SelectorText;
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.simulation.app.AppDatabase;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.simulation.plan.Selector;
@@ -71,7 +71,9 @@ public record Targets(Deployment deployment, boolean step) {
                 var unused = database();
             }
             found.addAll(
-                    part instanceof Selectors.Client || part == Selectors.Group.CLIENTS || part == Selectors.Group.DATABASE
+                    part instanceof Selectors.Client
+                                    || part == Selectors.Group.CLIENTS
+                                    || part == Selectors.Group.DATABASE
                             ? named(part)
                             : serversOf(part).stream().map(Server::name).toList());
         }

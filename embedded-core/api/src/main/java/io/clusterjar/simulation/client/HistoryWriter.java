@@ -107,7 +107,10 @@ final class HistoryWriter {
                                 .addresses()
                                 .wasAt(server)))
                 .findFirst()
-                .ifPresentOrElse(node -> pending.ok(value, new Receipt(node.name(), node.replicationOffset(), node.replicationId())), () -> pending.ok(value));
+                .ifPresentOrElse(
+                        node -> pending.ok(
+                                value, new Receipt(node.name(), node.replicationOffset(), node.replicationId())),
+                        () -> pending.ok(value));
     }
 
     private static @Nullable Invocation parse(String... args) {

@@ -278,8 +278,8 @@ public final class FaultMix implements FaultSource {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("kind=" + name + " must be " + RATE_OPTION + " or one of "
-                + List.of(Kind.values()));
+        throw new IllegalArgumentException(
+                "kind=" + name + " must be " + RATE_OPTION + " or one of " + List.of(Kind.values()));
     }
 
     /**

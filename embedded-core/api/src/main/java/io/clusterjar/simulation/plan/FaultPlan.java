@@ -120,7 +120,8 @@ public final class FaultPlan implements FaultSource {
             FaultValue fault = FaultValue.of(step.fault());
             if (fault.selectors().stream()
                     .allMatch(side -> TopologyCheck.within(side, topology).isPresent())) {
-                fault = fault.withSelectors(side -> TopologyCheck.within(side, topology).orElseThrow());
+                fault = fault.withSelectors(
+                        side -> TopologyCheck.within(side, topology).orElseThrow());
                 if (TopologyCheck.problem(fault, topology).isEmpty()) {
                     remaining.add(new FaultStep(step.at(), step.lasting(), fault.spec()));
                 }

@@ -17,8 +17,7 @@ public sealed interface FaultSource permits FaultPlan, FaultMix {
      */
     static FaultSource parse(String text) {
         Objects.requireNonNull(text, "text");
-        String mix = text.replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "")
-                .trim();
+        String mix = text.replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "").trim();
         return FaultMix.NAMES.contains(mix.split("\\s", 2)[0]) ? FaultMix.parse(mix) : FaultPlan.parse(text);
     }
 

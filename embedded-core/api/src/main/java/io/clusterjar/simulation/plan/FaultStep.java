@@ -2,8 +2,6 @@ package io.clusterjar.simulation.plan;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.fault.spec.FaultSyntax;
-import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.LegacySyntax;
 import java.time.Duration;
 import java.util.Objects;

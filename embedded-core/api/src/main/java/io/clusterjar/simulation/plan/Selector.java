@@ -2,20 +2,10 @@ package io.clusterjar.simulation.plan;
 
 import io.clusterjar.internal.fault.spec.SelectorText;
 import io.clusterjar.internal.fault.spec.Selectors;
-import io.clusterjar.Endpoint;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.Handles;
-import io.clusterjar.internal.fault.Targets;
-import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
 
 /**
  * The nodes and clients that a fault targets. Roles are resolved when the fault starts.
@@ -26,7 +16,15 @@ import java.util.stream.Collectors;
  *
  * @since 0.1.0
  */
-public sealed interface Selector permits Selectors.Nodes, Selectors.Sentinels, Selectors.Client, Selectors.Proxy, Selectors.MasterOf, Selectors.ReplicaOf, Selectors.Several, Selectors.Group {
+public sealed interface Selector
+        permits Selectors.Nodes,
+                Selectors.Sentinels,
+                Selectors.Client,
+                Selectors.Proxy,
+                Selectors.MasterOf,
+                Selectors.ReplicaOf,
+                Selectors.Several,
+                Selectors.Group {
     /** Returns the names of the selected clients. */
     default List<String> clientNames() {
         return List.of();

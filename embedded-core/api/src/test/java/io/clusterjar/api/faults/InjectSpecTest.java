@@ -18,7 +18,6 @@ import io.clusterjar.Twemproxy;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
-import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -44,7 +44,11 @@ class FaultMixTest {
 
     /** Returns the kind, with one name for all message faults and one for all disk faults, as a mix selects them. */
     private static String family(FaultStep step) {
-        return step.fault().faultKind().name().replaceFirst(".*_(MESSAGES|DISK)", "$1").replace("FAIL_FSYNC", "DISK");
+        return step.fault()
+                .faultKind()
+                .name()
+                .replaceFirst(".*_(MESSAGES|DISK)", "$1")
+                .replace("FAIL_FSYNC", "DISK");
     }
 
     @Test

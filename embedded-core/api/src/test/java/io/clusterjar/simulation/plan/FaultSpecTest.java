@@ -100,12 +100,13 @@ class FaultSpecTest {
 
     @Test
     void shouldHaveOneHashAndReplayTextWhenTheSpellingDiffers() {
-        FaultPlan current =
-                FaultPlan.parse("@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
+        FaultPlan current = FaultPlan.parse("@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
 
         assertThat(current.inOneLine())
                 .isEqualTo("@5s+30s latency node-1 rest latency=200ms; @60s+1s tcp-retries retries=3");
-        assertThat(FaultPlan.parse("@5000+30000 slow node-1 rest latency=200000; @60s+1s tcp-retries retries=3").hash()).isEqualTo(current.hash());
+        assertThat(FaultPlan.parse("@5000+30000 slow node-1 rest latency=200000; @60s+1s tcp-retries retries=3")
+                        .hash())
+                .isEqualTo(current.hash());
     }
 
     @Test

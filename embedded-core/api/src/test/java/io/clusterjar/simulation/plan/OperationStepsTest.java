@@ -3,11 +3,11 @@ package io.clusterjar.simulation.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.simulation.PlanSteps;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
+import io.clusterjar.simulation.PlanSteps;
 import io.clusterjar.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;

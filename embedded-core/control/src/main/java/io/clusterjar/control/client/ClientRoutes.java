@@ -1,11 +1,11 @@
 package io.clusterjar.control.client;
 
-import io.clusterjar.access.Handles;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClientView;
 import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.control.export.WriteRun.Outcome;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;

@@ -1,6 +1,5 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.control.http.Fields;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ActiveFault;
@@ -9,6 +8,7 @@ import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
 import io.clusterjar.control.action.CommandLine;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ActionResult;

@@ -1,12 +1,10 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.control.http.Fields;
-import io.clusterjar.internal.fault.spec.SelectorText;
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClientView;
 import io.clusterjar.Endpoint;
 import io.clusterjar.control.client.CommandPolicy;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
@@ -16,6 +14,8 @@ import io.clusterjar.internal.fault.spec.FaultTable;
 import io.clusterjar.internal.fault.spec.FaultType;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Parameter;
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.simulation.plan.Selector;
 import java.util.HashMap;

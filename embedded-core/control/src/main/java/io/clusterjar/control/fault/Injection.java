@@ -1,6 +1,5 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
@@ -18,6 +17,7 @@ import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Parameter;
 import io.clusterjar.internal.fault.spec.RequestParameters;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.Selector;

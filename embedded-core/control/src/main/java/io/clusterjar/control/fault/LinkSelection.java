@@ -1,10 +1,10 @@
 package io.clusterjar.control.fault;
 
-import io.clusterjar.control.http.Fields;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.Endpoint;
 import io.clusterjar.Network;
 import io.clusterjar.Plane;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.session.ActionResult;
 import io.clusterjar.control.session.ApiException;

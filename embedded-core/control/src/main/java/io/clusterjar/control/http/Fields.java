@@ -1,8 +1,8 @@
 package io.clusterjar.control.http;
 
-import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.ApiException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package io.clusterjar.control.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.control.http.Fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
@@ -12,6 +11,7 @@ import io.clusterjar.NodeState;
 import io.clusterjar.RedisError;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.control.ApiFixture;
+import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.session.Action;
 import java.io.IOException;
 import java.net.Socket;

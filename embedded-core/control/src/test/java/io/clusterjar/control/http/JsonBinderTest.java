@@ -44,8 +44,7 @@ class JsonBinderTest {
                 new Inner(Integer.MAX_VALUE));
 
         assertThat(Json.write(body)).contains("\"1500ms\"", "\"power-loss\"");
-        assertThat(JsonBinder.bind(Json.write(body) + "\r\n", Body.class))
-                .isEqualTo(body);
+        assertThat(JsonBinder.bind(Json.write(body) + "\r\n", Body.class)).isEqualTo(body);
         assertThat(JsonBinder.bind("", Body.class)).isEqualTo(JsonBinder.bind("{\"text\":null}", Body.class));
     }
 

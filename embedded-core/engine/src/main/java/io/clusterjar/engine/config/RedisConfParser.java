@@ -229,8 +229,8 @@ public final class RedisConfParser {
             setting(line)
                     .filter(setting -> !setting.getKey().equals(reported) && isUnknown(setting))
                     .filter(setting -> !isSkippedBySentinel(line))
-                    .forEach(setting ->
-                            unknown.add(fromByteString(setting.getKey()) + " (" + line.source() + ":" + line.number() + ")"));
+                    .forEach(setting -> unknown.add(
+                            fromByteString(setting.getKey()) + " (" + line.source() + ":" + line.number() + ")"));
         }
         if (unknown.size() > MAX_LISTED_DIRECTIVES) {
             int more = unknown.size() - MAX_LISTED_DIRECTIVES;

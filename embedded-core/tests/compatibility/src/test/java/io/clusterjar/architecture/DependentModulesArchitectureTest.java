@@ -30,8 +30,13 @@ class DependentModulesArchitectureTest {
             .collect(Collectors.toSet());
 
     /** The packages that are exported only to the JUnit and Spring modules. */
-    private static final Set<String> EXTENSION_PACKAGES =
-            Set.of(".access", ".access.simulation", ".engine.port.time", ".frameworks", ".frameworks.recovery", ".internal.report");
+    private static final Set<String> EXTENSION_PACKAGES = Set.of(
+            ".access",
+            ".access.simulation",
+            ".engine.port.time",
+            ".frameworks",
+            ".frameworks.recovery",
+            ".internal.report");
 
     /** The packages outside the API that each module may use. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(

@@ -68,7 +68,9 @@ class JavaNamesInManualTest {
                 .collect(Collectors.joining("\n"));
 
         assertExist(new Manual(calls)
-                .find("\\b([a-z]\\w*)\\(").stream().filter(name -> !api.has(name)).toList());
+                .find("\\b([a-z]\\w*)\\(").stream()
+                        .filter(name -> !api.has(name))
+                        .toList());
     }
 
     @Test
@@ -76,7 +78,8 @@ class JavaNamesInManualTest {
         Manual page = Manual.page("docs/reference/annotations.md");
         for (String heading : page.find("(?m)^### (.*)\n\nFor \\[?`@")) {
             Manual section = page.section(heading);
-            List<String> annotations = new Manual(section.find("(?s)For (.*?)\n\n").get(0)).find("`@(\\w+)`");
+            List<String> annotations =
+                    new Manual(section.find("(?s)For (.*?)\n\n").get(0)).find("`@(\\w+)`");
             for (String row : section.find("(?m)^\\| `([a-z].*)")) {
                 String attribute = row.substring(0, row.indexOf('`'));
                 assertThat(annotations)

@@ -19,8 +19,8 @@ public record OptionalPart(int newestTestedJdk, String checkClass, String checkM
             "io.clusterjar.agent.internal.install.Installation",
             "install",
             "clusterjar-agent cannot simulate applications on");
-    public static final OptionalPart CHRONICLE =
-            new OptionalPart(25, "io.clusterjar.chronicle.internal.JvmFlags", "checkJdk", "Chronicle storage does not work on");
+    public static final OptionalPart CHRONICLE = new OptionalPart(
+            25, "io.clusterjar.chronicle.internal.JvmFlags", "checkJdk", "Chronicle storage does not work on");
 
     /** Skips the calling test if the part refuses an untested JDK. For tests that use the part in another JVM. */
     public void assumeAvailable() {

@@ -2,8 +2,8 @@ package io.clusterjar.agent.internal.run;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
-import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.access.Handles;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.RedisAddresses;

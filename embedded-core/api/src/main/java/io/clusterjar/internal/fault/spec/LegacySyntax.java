@@ -1,23 +1,21 @@
 package io.clusterjar.internal.fault.spec;
 
-import java.util.Set;
-import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.RedisError;
 import io.clusterjar.internal.fault.spec.FaultSyntax.Words;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
  * The reader of the old spelling, with other verbs and without units. Saved plans and replay lines of version 3 contain
  * it, and nothing writes it. A new kind of fault or a new parameter needs no change here.
  */
 public final class LegacySyntax {
-    private static final Set<String> VERBS = Set.of(("cut ring bridge slow lossy flaky narrow slice close idle crash pause skew"
-                    + " drift messages disk requests relocate reassign loading failover config move wipe")
-            .split(" "));
+    private static final Set<String> VERBS =
+            Set.of(("cut ring bridge slow lossy flaky narrow slice close idle crash pause skew"
+                            + " drift messages disk requests relocate reassign loading failover config move wipe")
+                    .split(" "));
     private static final Parameter WAY = Parameter.choice("way", new String[] {"one", "both"}, "");
     private static final Parameter CRASH_MODE = Parameter.choice("mode", new String[] {"process", "power-loss"}, "");
     private static final Parameter DISK_KIND =

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.fault.spec;
 
+import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 
@@ -31,8 +32,6 @@ record Range(String text, Rule rule, double min, double max) {
             new Range("application instances such as client(app-1), or clients for all of them", Rule.INSTANCES);
     static final Range REPLICAS = new Range("replicas", Rule.REPLICAS);
     static final Range LOOPBACK = new Range("a loopback address, such as 127.0.0.2", Rule.LOOPBACK);
-
-    private static final String OCTET = "(25[0-4]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
     enum Rule {
         ANY,
@@ -80,7 +79,7 @@ record Range(String text, Rule rule, double min, double max) {
             case ERROR ->
                 RequestParameters.standardError(value.toString()).isPresent()
                         || value.toString().matches("[A-Z]+( [^\r\n]*)?");
-            case LOOPBACK -> value.toString().matches("127(\\." + OCTET + "){3}") && !value.equals("127.0.0.0");
+            case LOOPBACK -> isLoopbackHost(value.toString());
             case NOT_REST -> value != Selector.rest();
             case NODES -> isNodes((Selector) value);
             case RECEIVERS -> value == Selectors.Group.DATABASE || isNodes((Selector) value);
@@ -101,6 +100,14 @@ record Range(String text, Rule rule, double min, double max) {
 
     private boolean isInBounds(double number) {
         return number >= min && number <= max;
+    }
+
+    /** Returns true for an IPv4 loopback address that cannot be the address of a network or of a broadcast. */
+    private static boolean isLoopbackHost(String text) {
+        return IpLiterals.isIpv4(text)
+                && IpLiterals.isLoopback(text)
+                && !text.contains(".255")
+                && !text.equals("127.0.0.0");
     }
 
     private static boolean isNodes(Selector selector) {

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.simulation.plan;
 
-import io.clusterjar.internal.fault.spec.SelectorText;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.CutMode;
@@ -12,6 +11,7 @@ import io.clusterjar.RedisError;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.SelectorText;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;

@@ -1,12 +1,12 @@
 package io.clusterjar.internal.simulation.plan;
 
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.CutMode;
 import io.clusterjar.Moment;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.internal.fault.spec.CallAction;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.util.List;

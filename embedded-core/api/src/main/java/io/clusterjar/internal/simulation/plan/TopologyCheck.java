@@ -1,10 +1,10 @@
 package io.clusterjar.internal.simulation.plan;
 
-import io.clusterjar.internal.fault.spec.SelectorText;
-import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.CallAction;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.SelectorText;
+import io.clusterjar.internal.fault.spec.Selectors;
 import io.clusterjar.internal.simulation.app.AppDatabase;
 import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.simulation.plan.Selector;

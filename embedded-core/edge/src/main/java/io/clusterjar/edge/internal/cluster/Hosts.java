@@ -20,14 +20,17 @@ final class Hosts {
     /** Returns true if a client that connects to this address reaches its own host. */
     static boolean isLoopbackOrWildcard(Address address) {
         return IpLiterals.isLoopback(address.host())
-                || IpLiterals.parse(address.host()).filter(InetAddress::isAnyLocalAddress).isPresent();
+                || IpLiterals.parse(address.host())
+                        .filter(InetAddress::isAnyLocalAddress)
+                        .isPresent();
     }
 
     /** Returns true for loopback, and for an address of one of this host's interfaces. */
     static boolean isOnThisHost(Address address) {
         Optional<InetAddress> ip = IpLiterals.parse(address.host());
         try {
-            return isLoopbackOrWildcard(address) || (ip.isPresent() && NetworkInterface.getByInetAddress(ip.get()) != null);
+            return isLoopbackOrWildcard(address)
+                    || (ip.isPresent() && NetworkInterface.getByInetAddress(ip.get()) != null);
         } catch (SocketException e) {
             throw new UncheckedIOException("Cannot list the network interfaces", e);
         }

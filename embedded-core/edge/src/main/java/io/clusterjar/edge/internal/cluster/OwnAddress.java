@@ -149,7 +149,8 @@ final class OwnAddress {
         if (candidates.isEmpty() && announced != null && !peers.contains(announced)) {
             candidates.add(announced); // no other machine replies, so keep the address that they listed
         }
-        candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopbackOrWildcard(each));
+        candidates.removeIf(
+                each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopbackOrWildcard(each));
         confirmed = guess(candidates, own);
         return Objects.requireNonNullElse(confirmed, found);
     }

@@ -90,13 +90,16 @@ class MonitorTest {
     @Test
     void shouldInterruptAListenerThatBlocksClose() {
         CompletableFuture<Thread> interrupted = new CompletableFuture<>();
-        try (Monitor monitor = new Monitor("shop", List.of(event -> {
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException e) {
-                interrupted.complete(Thread.currentThread());
-            }
-        }), true)) {
+        try (Monitor monitor = new Monitor(
+                "shop",
+                List.of(event -> {
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException e) {
+                        interrupted.complete(Thread.currentThread());
+                    }
+                }),
+                true)) {
             monitor.info(EdgeEvent.Type.BACKUP, null, "saved");
         }
         assertThat(interrupted.join().isAlive()).isFalse();
