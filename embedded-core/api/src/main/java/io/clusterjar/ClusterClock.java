@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.runtime.RealTimeLimit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,9 +136,7 @@ public interface ClusterClock {
      * @throws UnsupportedOperationException in virtual time
      * @since 0.1.0
      */
-    default <R> R lettuceResources(R resources) {
-        throw new UnsupportedOperationException(getClass().getName() + " is not the clock of a deployment");
-    }
+    <R> R lettuceResources(R resources);
 
     /**
      * Advances the clock as fast as possible and returns when the time has passed. All events that are due run in
@@ -167,9 +164,7 @@ public interface ClusterClock {
      * @param realTimeLimit zero to 50 years
      * @return whether the whole duration has passed
      */
-    default boolean tryAdvance(Duration duration, Duration realTimeLimit) {
-        return !advanceUntil(RealTimeLimit.startingNow(realTimeLimit), duration);
-    }
+    boolean tryAdvance(Duration duration, Duration realTimeLimit);
 
     /**
      * Advances the clock like {@link #advance}, but stops as soon as a condition is true. It runs every heartbeat,

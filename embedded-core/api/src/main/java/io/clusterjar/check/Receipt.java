@@ -34,14 +34,4 @@ public record Receipt(String node, long offsetBytes, String history, List<String
     public Receipt(String node, long offsetBytes, String history) {
         this(node, offsetBytes, history, List.of());
     }
-
-    /**
-     * Creates a receipt without replica confirmations or a replication ID.
-     *
-     * @param node the name of the master
-     * @param offsetBytes its replication offset after the write
-     */
-    public Receipt(String node, long offsetBytes) {
-        this(node, offsetBytes, "");
-    }
 }

@@ -20,7 +20,7 @@ class HistoryTest {
         history.invoke("c2", Kind.MEMBERS, "s", null).ok(List.of("a", "b"));
         history.invoke("c3", Kind.ADD, "s", "c").fail();
         history.invoke("c3", Kind.ADD, "s", "d").unknown();
-        history.invoke("c4", Kind.WRITE, "k", "v").ok(null, new Receipt("node-1", 42));
+        history.invoke("c4", Kind.WRITE, "k", "v").ok(null, new Receipt("node-1", 42, ""));
 
         assertThat(history.toString().lines())
                 .containsExactly(

@@ -1,8 +1,6 @@
 package io.clusterjar.edge;
 
-import io.clusterjar.edge.internal.monitor.ReasonCode;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +29,7 @@ public interface EdgeHealth {
      *
      * @since 0.1.0
      */
-    default List<String> reasonCodes() {
-        return Collections.nCopies(reasons().size(), ReasonCode.UNKNOWN.name());
-    }
+    List<String> reasonCodes();
 
     /**
      * Returns the time since a replica last received data or a ping from its master. With several replicas on this

@@ -130,7 +130,7 @@ public final class ChaosController {
             plan.check(spec.duration());
             return plan;
         }
-        UnaryOperator<Selector> byName = node -> Selector.nodes(
+        UnaryOperator<Selector> byName = node -> Selector.parse(
                 deployment.node(SelectorText.indexOf(node.toString())).name());
         return FaultPlan.of(spec.faults().plan(spec.seed(), topology, spec.duration()).steps().stream()
                 .map(step -> new FaultStep(

@@ -307,11 +307,6 @@ public final class Deployment {
         return true;
     }
 
-    /** Returns the number of network faults injected since the start. A reset does not clear it. */
-    public long networkFaultCount() {
-        return launcher.recorder().faultCount();
-    }
-
     /** Returns the nodes and faults in a few lines, for the message of an exception. */
     public String summary() {
         return InlineState.of(this);

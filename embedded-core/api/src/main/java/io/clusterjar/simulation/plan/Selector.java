@@ -36,16 +36,6 @@ public sealed interface Selector
         return new Selectors.Nodes(sorted(indices));
     }
 
-    /** Selects nodes by name, such as {@code node-1}. */
-    static Selector nodes(String... names) {
-        Objects.requireNonNull(names, "names");
-        List<Integer> indices = new ArrayList<>();
-        for (String name : names) {
-            indices.add(SelectorText.indexOf(name));
-        }
-        return new Selectors.Nodes(indices);
-    }
-
     /** Selects sentinels by zero-based index: {@code sentinels(0)} is {@code sentinel-1}. */
     static Selector sentinels(int... indices) {
         Objects.requireNonNull(indices, "indices");
@@ -58,17 +48,6 @@ public sealed interface Selector
      */
     static Selector client(String name) {
         return new Selectors.Client(name);
-    }
-
-    /** Selects several clients by name. */
-    static Selector clients(String first, String... others) {
-        Objects.requireNonNull(first, "first");
-        Objects.requireNonNull(others, "others");
-        Selector all = client(first);
-        for (String other : others) {
-            all = all.and(client(other));
-        }
-        return all;
     }
 
     /** Selects the master of a key. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ChaosSpec;
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -126,7 +125,6 @@ class InjectSpecTest {
     @Test
     void shouldSelectNodesByNameWhenOneHasBeenRemoved() {
         cluster.removeNode(cluster.node("node-4"));
-        ClusterNode last = cluster.node("node-6");
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.chaos(FaultPlan.parse("@0s+1s pause node-4")))

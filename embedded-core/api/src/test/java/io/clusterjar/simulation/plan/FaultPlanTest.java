@@ -158,11 +158,11 @@ class FaultPlanTest {
 
     @Test
     void shouldFormatComposedSelectors() {
-        Selector side = Selector.client("b").and(Selector.nodes(0)).and(Selector.nodes("node-3", "node-1"));
+        Selector side = Selector.client("b").and(Selector.nodes(0)).and(Selector.parse("node-3,node-1"));
 
         assertThat(side).hasToString("node-1,node-3,client(b)").isEqualTo(Selector.parse("node-1,node-3,client(b)"));
-        assertThat(Selector.clients("a", "b")).hasToString("client(a),client(b)");
-        assertThat(Selector.nodes(5, 0)).isEqualTo(Selector.nodes("node-1", "node-6"));
+        assertThat(Selector.client("a").and(Selector.client("b"))).hasToString("client(a),client(b)");
+        assertThat(Selector.nodes(5, 0)).isEqualTo(Selector.parse("node-1,node-6"));
     }
 
     static List<FaultSpec> specs() {

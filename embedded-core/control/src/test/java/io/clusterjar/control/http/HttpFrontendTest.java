@@ -265,7 +265,7 @@ class HttpFrontendTest {
         start(NEVER);
         assertThat(post("\u00ef\u00bb\u00bf{\"text\":\"x\"}", false)).startsWith("HTTP/1.1 200");
         assertThat(post("\u00ef\u00bb\u00bf{\"text\":\"a\"}\r\n", false)).contains(" 200 ");
-        assertThat(post("\u00fe\u00ff" + "{\"text\":\"a\"}".replaceAll(".", "\0$0"), false))
+        assertThat(post("\u00fe\u00ff" + "{\"text\":\"a\"}".replaceAll("(?s).", "\0$0"), false))
                 .contains(" 200 ");
         assertThat(post("{\"text\":\"\u00ff\"}", false)).contains(" 400 ", "not valid UTF-8");
         for (String header : List.of("", "Content-Type: text/plain\r\n", JSON + "Content-Encoding: gzip\r\n")) {

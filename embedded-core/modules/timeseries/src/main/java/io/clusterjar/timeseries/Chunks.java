@@ -30,10 +30,6 @@ final class Chunks {
         this.compressed = compressed;
     }
 
-    boolean isCompressed() {
-        return compressed;
-    }
-
     Collection<Chunk> all() {
         return Collections.unmodifiableCollection(byStart.values());
     }

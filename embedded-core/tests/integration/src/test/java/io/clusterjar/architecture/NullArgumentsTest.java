@@ -112,7 +112,7 @@ class NullArgumentsTest {
             Map.entry(Journal.class, cluster.journal()),
             Map.entry(Cut.class, Cut.HOLD),
             Map.entry(Simulation.class, Simulation.of(EmbeddedCluster.builder())),
-            Map.entry(Selector.class, Selector.nodes("node-1")),
+            Map.entry(Selector.class, Selector.parse("node-1")),
             Map.entry(FaultSpec.class, FaultSpec.parse("pause node-1")),
             Map.entry(FaultPlan.class, FaultPlan.NONE),
             Map.entry(Topology.class, new Topology(3, 1, 1000)),

@@ -54,9 +54,4 @@ public record ClassInfo(
                 Map.copyOf(methods),
                 Map.copyOf(fields));
     }
-
-    /** Returns true for an interface or annotation. */
-    public boolean isInterface() {
-        return (access & Opcodes.ACC_INTERFACE) != 0;
-    }
 }

@@ -135,10 +135,6 @@ final class ApplicationRun implements Instances {
         run.await(condition, UNBOUNDED);
     }
 
-    ApplicationSpec spec() {
-        return spec;
-    }
-
     ApplicationLoader loader() {
         return loader;
     }

@@ -101,12 +101,6 @@ record NodeReport(
         return slots.unfinished();
     }
 
-    /** Returns true if this node is a member of its own latest term. */
-    boolean isMember() {
-        Term term = term();
-        return term != null && term.everyMember().contains(member());
-    }
-
     Ballot promise() {
         return status == null ? Ballot.NONE : status.promise();
     }

@@ -69,11 +69,6 @@ public final class Query {
         return root.clause instanceof VectorDraft draft && draft.isKnn() ? draft.finish(root) : null;
     }
 
-    /** Returns the KNN and range clauses, KNN first. */
-    public List<VectorClause> vectorClauses() {
-        return Collections.unmodifiableList(vectorClauses);
-    }
-
     /** Returns the names of the distances that the vector clauses yield. */
     public List<String> distanceNames() {
         return Collections.unmodifiableList(distanceNames);
