@@ -8,12 +8,11 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.internal.report.DeploymentSummary;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A fault has its current name everywhere but in the replay line. */
+/** A fault has its current name everywhere. */
 class FaultNamesTest {
     @ParameterizedTest
     @CsvSource({
@@ -27,12 +26,8 @@ class FaultNamesTest {
                 .duration(Duration.ofSeconds(1))
                 .runSeed(1);
 
-        String report = result.report("")
-                .lines()
-                .filter(line -> !line.equals(result.replayLine()))
-                .collect(Collectors.joining("\n"));
-        assertThat(report).contains(current + " node-1").doesNotContain(old + " node-1");
-        assertThat(result.probes()).contains("fault-" + current, "fault-" + old);
+        assertThat(result.report("")).contains(current + " node-1").doesNotContain(old + " node-1");
+        assertThat(result.probes()).contains("fault-" + current).doesNotContain("fault-" + old);
     }
 
     @Test

@@ -18,7 +18,7 @@ class ModuleBoundaryTest {
     @Test
     void shouldUseOnlyPackagesExportedToItWhenCallingTheCore() throws IOException {
         assertNoMatch(
-                "io\\.clusterjar\\.(internal(?!\\.(client|managed|fault\\.spec)\\.[A-Z]|\\.(timeline\\.HtmlTimeline|deployment\\.LoadedModules)\\b)|engine(?!;|\\.port\\.time\\.Durations\\b)|runtime|lua)\\b");
+                "io\\.clusterjar\\.(internal(?!\\.(client|managed|fault\\.spec)\\.[A-Z]|\\.(timeline\\.HtmlTimeline|deployment\\.LoadedModules)\\b)|engine(?!;|\\.port\\.time\\.Durations\\b|\\.util\\.[A-Z])|runtime|lua)\\b");
     }
 
     @Test
