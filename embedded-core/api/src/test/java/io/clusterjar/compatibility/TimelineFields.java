@@ -70,6 +70,7 @@ final class TimelineFields {
         for (EventKind kind : EventKind.values()) {
             recorder.record(kind, lane, other, "text");
         }
+        recorder.record(EventKind.OPERATION, lane, other, 0, 0, 1, "a lost write");
         return JsonLines.of(recorder.recording().withFailure(new TestFailure("test", "assertion", "report")));
     }
 }

@@ -120,11 +120,7 @@ public final class FaultRegistry {
                     }
                 }
                 recorder.faultHistory()
-                        .onInjected(
-                                new RecordedFault(entry.fault),
-                                entry.target() == Target.CLUSTER_CLOCK ? 0 : entry.id,
-                                entry.sideA(),
-                                recorder.sinceStartNs());
+                        .onInjected(new RecordedFault(entry.fault), entry.id, entry.sideA(), recorder.sinceStartNs());
                 return injected;
             }
         });

@@ -17,7 +17,9 @@ final class ActiveFaults {
     private final List<RecordedEvent> outages;
 
     ActiveFaults(Recording timeline) {
-        spans = timeline.faults();
+        spans = timeline.faults().stream()
+                .filter(span -> span.endNs() != span.startNs() || span.stopped() > 0) // the others explain nothing
+                .toList();
         outages = timeline.events().stream()
                 .filter(event -> switch (event.kind()) {
                     case CRASHED, PAUSED, STARTED, RESUMED -> true;

@@ -4,7 +4,6 @@ import io.clusterjar.engine.node.RedisInstance;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.ClockSettings;
-import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.NetworkRecorder;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.NodeRuntime;
@@ -407,11 +406,7 @@ public final class Launcher implements AutoCloseable {
 
     /** Clears the timeline, then records {@code reason} and the current state of each node. */
     public void clearTimeline(String reason) {
-        runtime.atSafepoint(() -> {
-            recorder.clear();
-            recorder.record(EventKind.DEPLOYMENT, null, null, reason);
-            nodes().stream().filter(node -> !node.isDown()).forEach(ManagedNode::recordState);
-        });
+        runtime.atSafepoint(() -> TimelineMonitor.restart(recorder, reason, nodes(), proxies.present()));
     }
 
     /** Runs {@code task} after {@code delay} of cluster time. */

@@ -7,6 +7,7 @@ import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
+import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,25 @@ final class TimelineMonitor implements StateMonitor {
         this.recorder = recorder;
         this.lane = lane;
         this.node = node;
+    }
+
+    /** Clears the timeline, then records {@code reason} and the state of each node. Called at a safepoint. */
+    static void restart(TimelineRecorder recorder, String reason, List<ManagedNode> nodes, List<ManagedNode> proxies) {
+        recorder.clear();
+        recorder.record(EventKind.DEPLOYMENT, null, null, reason);
+        nodes.forEach(node -> recordStateOf(node, recorder));
+        proxies.forEach(proxy -> recordStateOf(proxy, recorder));
+    }
+
+    private static void recordStateOf(ManagedNode node, TimelineRecorder recorder) {
+        if (node.isDown()) {
+            return;
+        }
+        if (node.kind() == NodeDefinition.Kind.REDIS) {
+            node.recordState();
+        } else {
+            recorder.record(EventKind.RUNNING, recorder.lane(node.name(), TimelineLane.Type.NODE), null, "");
+        }
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class AsciiTimeline {
 
     private boolean isShown(RecordedEvent event) {
         return switch (event.kind()) {
-            case SLOTS, EPOCH, SLOTS_SEEN, REPLICA_OF, MESSAGE, DROP -> false;
+            case RUNNING, SLOTS, EPOCH, SLOTS_SEEN, REPLICA_OF, MESSAGE, DROP -> false;
             case ROLE -> event.lane() != null && !known.add(event.lane());
             case OPERATION -> isFailedOperation(event);
             case VOTE_REFUSED -> !event.text().equals("NOT_A_VOTER");

@@ -2,11 +2,15 @@ package io.clusterjar.internal.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Adds recorded requests and lost writes to a recording, in a lane per client. */
 public final class ClientLanes {
@@ -19,6 +23,12 @@ public final class ClientLanes {
     private final Map<String, TimelineLane> lanes = new LinkedHashMap<>();
     private final Set<TimelineLane> lanesWithRequests = new HashSet<>();
     private final List<RecordedEvent> added = new ArrayList<>();
+    /** The last request at each time, for the lanes that show their own operations instead of requests. */
+    private final Map<TimelineLane, NavigableMap<Long, Request>> hiddenRequests = new HashMap<>();
+
+    private final Set<Request> lost = new HashSet<>();
+
+    private record Request(long atNs, String lane, String node, String text) {}
 
     /** The outcomes of {@link EventKind#OPERATION}, in the order of their numbers. */
     public enum Outcome {
@@ -40,13 +50,18 @@ public final class ClientLanes {
     /** Adds a request, unless the client's lane already has operations from a journal or from the test. */
     public void addRequest(long atNs, String client, String node, String text, Outcome outcome) {
         TimelineLane lane = client(client);
-        if (!lanesWithRequests.contains(lane)) {
+        if (lanesWithRequests.contains(lane)) {
+            hiddenRequests
+                    .computeIfAbsent(lane, absent -> new TreeMap<>())
+                    .put(atNs, new Request(atNs, lane.name(), node, text));
+        } else {
             added.add(new RecordedEvent(
                     0, atNs, EventKind.OPERATION, lane, node(node), atNs, outcome.ordinal(), 0, text));
         }
     }
 
     public void addLostWrite(long acknowledgedNs, String client, String node, String text, long discardedNs) {
+        lost.add(new Request(acknowledgedNs, client(client).name(), node, text));
         added.add(new RecordedEvent(
                 0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text));
     }
@@ -75,6 +90,7 @@ public final class ClientLanes {
         // A violation follows the requests of the same instant, which may have caused it.
         events.sort(Comparator.comparingLong(RecordedEvent::atNs)
                 .thenComparing(event -> event.kind() == EventKind.VIOLATION));
+        markLostOperations(events);
         return new Recording(
                 recording.name(),
                 recording.seed(),
@@ -87,5 +103,30 @@ public final class ClientLanes {
                 recording.nodeFaults(),
                 recording.packets(),
                 recording.failure());
+    }
+
+    private void markLostOperations(List<RecordedEvent> events) {
+        Map<String, Long> previousNs = new HashMap<>();
+        for (int i = 0; i < events.size() && !lost.isEmpty(); i++) {
+            RecordedEvent event = events.get(i);
+            if (event.kind() != EventKind.OPERATION) {
+                continue;
+            }
+            long sinceNs = Math.min(event.a(), previousNs.getOrDefault(event.laneName(), 0L));
+            previousNs.put(event.laneName(), event.atNs());
+            if (event.b() == Outcome.SUCCEEDED.ordinal() && lost.contains(lastRequest(event, sinceNs))) {
+                events.set(i, event.asLostOperation());
+            }
+        }
+    }
+
+    /** Returns the request whose result an operation reports. A client may record an operation after its requests. */
+    private @Nullable Request lastRequest(RecordedEvent operation, long sinceNs) {
+        NavigableMap<Long, Request> requests = hiddenRequests.get(operation.lane());
+        if (requests == null) {
+            return new Request(operation.atNs(), operation.laneName(), operation.otherName(), operation.text());
+        }
+        Map.Entry<Long, Request> last = requests.floorEntry(operation.atNs());
+        return last == null || last.getKey() < sinceNs ? null : last.getValue();
     }
 }

@@ -15,6 +15,8 @@ public enum EventKind {
     FAILED(Group.LIFE, "why"),
     PAUSED(Group.LIFE, ""),
     RESUMED(Group.LIFE, ""),
+    /** A node without a role, such as a sentinel, was running when the timeline was cleared. */
+    RUNNING(Group.LIFE, ""),
 
     /**
      * The node's own role changed. {@code master} is 1 or 0, {@code epoch} is its configEpoch and {@code other} its

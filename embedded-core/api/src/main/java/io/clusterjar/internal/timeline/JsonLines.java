@@ -132,6 +132,9 @@ public final class JsonLines {
         if (!kind.textField().isEmpty()) {
             json.field(kind.textField(), event.text());
         }
+        if (event.isLostOperation()) {
+            json.field("lost", 1);
+        }
         end();
     }
 

@@ -30,6 +30,15 @@ public record RecordedEvent(
         };
     }
 
+    /** Returns this operation, marked as successful but lost. Only a snapshot can know that. */
+    RecordedEvent asLostOperation() {
+        return new RecordedEvent(number, atNs, kind, lane, other, a, b, 1, text);
+    }
+
+    boolean isLostOperation() {
+        return kind == EventKind.OPERATION && c == 1;
+    }
+
     public String laneName() {
         return lane == null ? "" : lane.name();
     }

@@ -396,10 +396,7 @@ public final class TimelineRecorder {
                 null);
     }
 
-    /**
-     * Returns true for an event of a fault that ended immediately without effect, as when a fault is modified during
-     * its creation.
-     */
+    /** Returns true for an event of another fault's side effect that ended immediately and stopped nothing. */
     private boolean isNoOp(RecordedEvent event) {
         if (event.kind().group() != EventKind.Group.FAULT) {
             return false;
@@ -409,7 +406,7 @@ public final class TimelineRecorder {
     }
 
     private static boolean isNoOp(FaultCounter fault) {
-        return fault.endNs == fault.startNs && fault.total() == 0;
+        return fault.id == 0 && fault.endNs == fault.startNs && fault.total() == 0;
     }
 
     private List<FaultSpan> spans() {

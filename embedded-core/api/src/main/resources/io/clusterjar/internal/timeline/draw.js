@@ -158,7 +158,7 @@ class Picture {
 
   tints() {
     const {g, m, ui, c} = this;
-    for (const f of m.faults) {
+    for (const f of m.tinted) {
       const x0 = this.x(f.t), x1 = Math.max(this.x(f.t1), x0 + 1); if (this.out(x0, x1)) continue;
       const a = Math.max(0, x0), b = Math.min(this.w, x1), rows = ui.rows.filter(r => r.type === 'lane' && f.side.has(r.lane.name));
       g.fillStyle = hsl(f.hue, 80, 55, c.dark ? .11 : .1);
@@ -230,8 +230,9 @@ class Picture {
     const {g, c, ui} = this; const hgt = l.instance ? Math.min(r.h * .17, 6) : Math.min(r.h * .5, 16), yb = y + (l.instance ? r.h + barHeight(r) : r.h - hgt) / 2; let lastX = -9, lastO = -1;
     for (const e of l.ops) {
       const x0 = this.x(e.began), x1 = Math.max(this.x(e.t), x0 + 2); if (this.out(x0, x1) || !ui.shows(e)) continue;
-      if (x1 - lastX < 1 && e.outcome === lastO) continue; lastX = x1; lastO = e.outcome; this.stats.operations++;
-      g.globalAlpha = ui.dims(e) ? .25 : .9; g.fillStyle = e.outcome === 0 ? c.good : e.outcome === 1 ? c.warn : c.muted; g.fillRect(x0, yb, Math.max(x1 - x0 - .5, 1.5), hgt);
+      const color = e.lost ? c.bad : e.outcome === 0 ? c.good : e.outcome === 1 ? c.warn : c.muted;
+      if (x1 - lastX < 1 && color === lastO) continue; lastX = x1; lastO = color; this.stats.operations++;
+      g.globalAlpha = ui.dims(e) ? .25 : .9; g.fillStyle = color; g.fillRect(x0, yb, Math.max(x1 - x0 - .5, 1.5), hgt);
       if (e.outcome === 2) this.hatch(x0, yb, x1 - x0, hgt, c.plot, 5);
       g.globalAlpha = 1; this.hits.push({x: x0 - 1, y: yb, w: x1 - x0 + 2, h: hgt, ev: [e], t: e.t});
     }
@@ -251,7 +252,7 @@ class Picture {
       g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = .6;
       if (node !== null) { g.lineWidth = 1; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
       g.globalAlpha = 1; const ticks = new Set(writes.map(e => Math.round(this.x(e.t)))); for (const x of ticks) g.fillRect(x - .5, cy - tick / 2, 2.5, tick);
-      const mark = Math.min(z, this.w - rad - 1), n = m.head.omitted?.['lost-write'] ? writes.length + '+' : writes.length, width = text => g.measureText(text).width;
+      const mark = Math.min(z, this.w - rad - 1), n = writes.length, width = text => g.measureText(text).width;
       g.font = `600 ${r.h < 15 ? 9 : 11}px system-ui, sans-serif`;
       const full = n + (n === 1 ? ' write to ' : ' writes to ') + (nodes.length === 1 ? nodes[0] : nodes.length + ' nodes') + ' lost';
       const inside = [full, n + ' lost'].find(text => width(text) < mark - rad - a - 12), text = inside || n + ' lost', w = width(text);
@@ -328,17 +329,17 @@ class Picture {
       for (let i = lower(list, t0); i < list.length; i++) {
         const e = list[i]; if (e.t > t1) break; if (!ui.shows(e)) continue;
         const x = this.x(e.t);
-        if (bunch && x - bunch.x < rad * 2.1) { bunch.ev.push(e); if (BADGE[e.kind][0] > BADGE[bunch.top.kind][0]) bunch.top = e; } else { flush(); bunch = {x, ev: [e], top: e}; }
+        if (bunch && x - bunch.x < rad * 2.1) { bunch.ev.push(e); if (BADGE[e.mark][0] > BADGE[bunch.top.mark][0]) bunch.top = e; } else { flush(); bunch = {x, ev: [e], top: e}; }
       }
       flush();
     }
   }
 
   badge(b, cy, rad) {
-    const {g, c, ui} = this, [, glyph, name] = BADGE[b.top.kind], isOk = b.top.kind === 'state' && b.top.ok, col = isOk ? c.good : c[name];
+    const {g, c, ui} = this, [, glyph, name] = BADGE[b.top.mark], isOk = b.top.kind === 'state' && b.top.ok, col = isOk ? c.good : c[name];
     this.stats.badges++; g.globalAlpha = b.ev.every(e => ui.dims(e)) ? .18 : 1;
     g.beginPath(); g.arc(b.x, cy, rad, 0, 7); g.fillStyle = c.plot; g.fill(); g.lineWidth = 1.6; g.strokeStyle = col; g.stroke();
-    if (b.top.kind === 'elected' || b.top.kind === 'violation' || b.top.kind === 'lost-write' || b.top.kind === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
+    if (b.top.mark === 'elected' || b.top.kind === 'violation' || b.top.kind === 'lost-write' || b.top.mark === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
     if (rad > 5) { g.font = `${Math.round(rad * 1.35)}px system-ui, "DejaVu Sans", sans-serif`; g.textAlign = 'center'; g.fillText(glyph, b.x, cy + .8); }
     if (b.ev.length > 1 && rad > 6 && !ui.compact && b.top.kind !== 'lost-write') { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
     g.globalAlpha = 1; this.hits.push({x: b.x - rad - 1, y: cy - rad - 1, w: 2 * rad + 2, h: 2 * rad + 2, ev: b.ev, t: b.top.t});

@@ -10,6 +10,10 @@ const faultName = o => o.faultId ? 'fault ' + o.faultId : 'network outage';
 const blockedCount = (f, separator) => f.stopped ? separator + f.stopped + ' packets blocked' : '';
 const faultPrefix = f => f.faultId ? f.faultId + '  ' : '';
 
+// A sentinel's event gets the mark of the corresponding step in a cluster.
+const SENTINEL_MARKS = new Map([['+sdown', 'suspected'], ['+odown', 'fail'], ['-sdown', 'recovered'], ['-odown', 'recovered'], ['+try-failover', 'election-asked'], ['+vote-for-leader', 'vote-granted'], ['+elected-leader', 'elected'], ['+switch-master', 'role']]);
+const markOf = e => e.kind !== 'sentinel' ? e.kind : e.event.startsWith('-failover-abort') ? 'election-barred' : SENTINEL_MARKS.get(e.event.split(' ')[0]);
+
 function readRecording(records) {
   const m = {head: {}, lanes: [], byName: new Map(), faults: [], faultById: new Map(), packets: new Map(), events: []};
   for (const o of records) {
@@ -19,7 +23,7 @@ function readRecording(records) {
     else if (o.kind === 'fault') { if (o.faultId === undefined) o.faultId = o.fault; m.faults.push(o); m.faultById.set(o.fault, o); }
     else if (o.kind === 'node-fault') m.faults.push({...o, links: []});
     else if (o.kind === 'packets') m.packets.set(o.lane, o);
-    else { o.group = groupOf[o.kind] || 'life'; o.i = m.events.length; m.events.push(o); }
+    else { o.group = groupOf[o.kind] || 'life'; o.mark = markOf(o); o.i = m.events.length; m.events.push(o); }
   }
   for (const e of m.events) if (m.faultById.has(e.fault)) e.faultId = m.faultById.get(e.fault).faultId;
   m.end = Math.max(m.head.endedAt || 0, m.events.length ? m.events[m.events.length - 1].t : 0, 1);
@@ -68,7 +72,7 @@ function buildBars(m, l) {
   for (const e of l.events) {
     switch (e.kind) {
       case 'started': set(e.t, {life: 'up'}); break;
-      case 'resumed': set(e.t, {life: 'up'}); break;
+      case 'resumed': case 'running': set(e.t, {life: 'up'}); break;
       case 'paused': set(e.t, {life: 'paused'}); break;
       case 'stopped': case 'crashed': case 'failed': set(e.t, {life: 'down'});
         if (ill >= 0) { l.ill.push([ill, e.t]); ill = -1; } if (un >= 0) { l.unlinked.push([un, e.t]); un = -1; } break;
@@ -103,7 +107,7 @@ function buildLosses(m) {
 
 function nameFaults(m) {
   const rows = [];
-  m.faults.sort((a, b) => a.t - b.t).forEach((f, i) => {
+  m.faults.sort((a, b) => a.t - b.t || a.faultId - b.faultId).forEach((f, i) => {
     f.t1 = f.ended === undefined ? m.end : f.ended; f.open = f.ended === undefined;
     f.hue = [12, 280, 45, 330, 190, 95, 250, 65][i % 8];
     const named = f.nodes || (f.from && f.from.length ? f.from : f.to && f.to.length ? f.to : null);
@@ -113,6 +117,8 @@ function nameFaults(m) {
     rows[f.row] = f.t1 + m.end / 1000;
   });
   m.faultRows = rows.length;
+  // A freeze, a speed or a plan has a bar, but colours no lane.
+  m.tinted = m.faults.filter(f => !f.nodes || f.nodes.length);
 }
 
 // Owners of slots between changes: [{t0, t1, pieces: [[first, last, lane or null, how many]]}]
@@ -262,8 +268,8 @@ function words(e) {
     case 'message': return e.type + ' to ' + e.other + ', epoch ' + e.epoch + (e.t > e.sent ? ', ' + span(e.t - e.sent) + ' in transit' : '');
     case 'drop': return e.what + ' to ' + e.other + ' blocked by ' + faultName(e) + (e.nth > 1 ? ' (' + e.nth + ' on this link)' : '');
     case 'lost-write': return 'LOST ' + e.write + ': acknowledged by ' + e.other + ', lost at ' + clock(e.discarded);
-    case 'operation': if (e.other) return 'to ' + e.other + ': ' + e.operation + (e.outcome === 2 ? ' (no reply)' : '');
-      return e.operation + ' (' + span(e.t - e.began) + ['', ', refused', ', outcome unknown'][e.outcome] + ')';
+    case 'operation': if (e.other) return 'to ' + e.other + ': ' + e.operation + (e.outcome === 2 ? ' (no reply)' : e.lost ? ' (lost later)' : '');
+      return e.operation + ' (' + span(e.t - e.began) + [e.lost ? ', lost later' : '', ', refused', ', outcome unknown'][e.outcome] + ')';
     case 'request': return 'request to ' + e.other + ': ' + e.request + ' (' + span(e.took) + ')';
     case 'note': return e.note;
     case 'sentinel': return e.event;

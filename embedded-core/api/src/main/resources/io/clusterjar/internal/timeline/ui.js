@@ -13,7 +13,7 @@ function prepare() {
   const m = model; m.links = m.events.filter(e => e.kind === 'message' || e.kind === 'drop');
   const firstRole = new Set();
   for (const l of m.lanes) l.badges = l.events.filter(e => {
-    if (!BADGE[e.kind] || e.kind === 'lost-write') return false;
+    if (!BADGE[e.mark] || e.kind === 'lost-write') return false;
     if (e.kind === 'role') { const first = !firstRole.has(e.lane); firstRole.add(e.lane); return !first; }
     if (e.kind === 'state' && e.ok && e.t === 0 || e.kind === 'started' && e.t === 0 || e.kind === 'link-up' && e.t < S / 10) return false;
     return e.kind !== 'vote-refused' || e.why !== 'NOT_A_VOTER';
@@ -109,7 +109,7 @@ function overview() {
   if (!overviewImage || overviewImage.width !== Math.round(w * r) || overviewImage.warp !== ui.warp) {
     cv.width = Math.round(w * r); cv.height = Math.round(h * r); g.setTransform(r, 0, 0, r, 0, 0); g.fillStyle = c.plot; g.fillRect(0, 0, w, h);
     for (const [a, b] of ui.warp.gaps) { g.fillStyle = c.alt; g.fillRect(X(a), 0, X(b) - X(a), h); }
-    for (const f of model.faults) { g.fillStyle = hsl(f.hue, 80, 55, .22); g.fillRect(X(f.t), 0, Math.max(X(f.t1) - X(f.t), 1), h); }
+    for (const f of model.tinted) { g.fillStyle = hsl(f.hue, 80, 55, .22); g.fillRect(X(f.t), 0, Math.max(X(f.t1) - X(f.t), 1), h); }
     const bins = new Float32Array(Math.ceil(w) + 1); for (const e of model.events) if (e.t > 0 && e.kind !== 'epoch') bins[Math.max(0, Math.min(bins.length - 1, Math.floor(X(e.t))))]++;
     const top = Math.log1p(bins.reduce((a, b) => Math.max(a, b), 1)); g.fillStyle = c.accent; bins.forEach((n, x) => { if (n) { const y = Math.log1p(n) / top * (h - 8); g.fillRect(x, h - y, 1, y); } });
     for (const o of model.overlaps) { g.fillStyle = c.bad; g.fillRect(X(o.t0), 0, Math.max(X(o.t1) - X(o.t0), 1), 3); }
@@ -138,8 +138,8 @@ const crowdOf = e => e.kind === 'operation' || e.kind === 'lost-write' && model.
 function crowd(run) {
   const li = document.createElement('li'), a = run[0], z = run[run.length - 1], lanes = [...new Set(run.map(e => e.lane))], who = lanes.length > 3 ? lanes.length + ' lanes' : lanes.join(', ');
   li.style.setProperty('--dot', palette()[DOTS[a.group]] || ''); li.dataset.kind = a.kind; li.dataset.count = run.length; const t = document.createElement('time'), s = document.createElement('small'); t.textContent = clock(a.t);
-  const part = (o, text) => { const k = run.filter(e => e.outcome === o).length; return k ? [k + text] : []; };
-  li.append(t, a.kind === 'drop' ? run.length + ' drops by ' + faultName(a) : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
+  const part = (o, text) => { const k = run.filter(e => e.outcome === o && !e.lost).length; return k ? [k + text] : []; };
+  li.append(t, a.kind === 'drop' ? run.length + ' drops by ' + faultName(a) : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' writes lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
 }
 
 function list() {
@@ -189,7 +189,7 @@ function filters() {
 
 function search() { ui.query = $('search').value.trim().toLowerCase(); paint(); }
 function step(dir) {
-  const t = ui.warp.from((ui.v0 + ui.v1) / 2), ok = e => ui.shows(e) && !ui.dims(e) && (ui.query ? true : BADGE[e.kind] && BADGE[e.kind][0] >= 5);
+  const t = ui.warp.from((ui.v0 + ui.v1) / 2), ok = e => ui.shows(e) && !ui.dims(e) && (ui.query ? true : BADGE[e.mark] && BADGE[e.mark][0] >= 5);
   const e = dir > 0 ? model.events.find(e => e.t > t + 1e6 && ok(e)) : [...model.events].reverse().find(e => e.t < t - 1e6 && ok(e));
   if (e) { const len = ui.v1 - ui.v0, v = ui.warp.to(e.t); setView(v - len / 2, v + len / 2); reveal(e.lane); }
 }
@@ -247,10 +247,13 @@ function legend() {
   const say = t => { const s = document.createElement('span'); s.textContent = t; return s; }, key = t => { const k = document.createElement('kbd'); k.textContent = t; return k; };
   const pic = f => { const cv = document.createElement('canvas'); cv.width = 128; cv.height = 36; const p = new Picture(model, cv); p.c = c; p.ui = ui; p.w = 64; p.h = 18; p.g.scale(2, 2); p.g.textBaseline = 'middle'; f(p, p.g); return cv; };
   const bar = (b, hatch) => pic((p, g) => { g.fillStyle = barColor(model, c, b); if (b.life !== 'down') g.fillRect(2, 3, 60, 12); if (hatch) p.hatch(2, 3, 60, 12, b.life === 'down' ? c.muted : c.warn, 6, b.life === 'paused'); });
-  const badge = kind => pic(p => { p.badge({x: 32, ev: [{kind, i: -1}], top: {kind, ok: 0}}, 9, 7); }), e0 = model.epochs[0] || 0; const past = ui.past, query = ui.query; ui.past = null; ui.query = '';
+  const badge = kind => pic(p => { p.canvas.dataset.mark = kind; p.badge({x: 32, ev: [{kind, i: -1}], top: {kind, mark: kind, ok: 0}}, 9, 7); }), e0 = model.epochs[0] || 0; const past = ui.past, query = ui.query; ui.past = null; ui.query = '';
   h3('Lanes'); grid([[bar({life: 'up', role: 'master', epoch: e0}), say('master; the shade indicates the epoch'), bar({life: 'up', role: 'replica', epoch: e0}), say('replica')], [bar({life: 'down'}, true), say('down'), bar({life: 'paused', role: 'master', epoch: e0}, true), say('paused')],
     [pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 9, 60, 3); }), say('below a lane: cluster_state:fail'), pic((p, g) => { g.fillStyle = c.warn; for (let x = 2; x < 60; x += 6) g.fillRect(x, 7, 3, 3); }), say('above a lane: link to master down')]]);
-  h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'requests votes'], ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
+  h3('Marks'); grid([['suspected', 'suspects a node (PFAIL, SDOWN)', 'fail', 'marks a node as FAIL or ODOWN'], ['recovered', 'marks a node as reachable again', 'state', 'cluster_state:fail; green: ok'], ['election-scheduled', 'schedules an election', 'election-asked', 'requests votes'],
+    ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['elected', 'elected master, or leader of the sentinels', 'election-barred', 'cannot fail over'], ['role', 'role changed; a sentinel switches master', 'manual-failover', 'manual failover'],
+    ['link-up', 'link to master up', 'link-down', 'link to master down'], ['started', 'started', 'stopped', 'stopped'], ['crashed', 'crashed', 'failed', 'stopped after an error'], ['paused', 'paused', 'resumed', 'resumed'],
+    ['clock-skewed', 'clock skewed', 'clock-drifts', 'clock drifts'], ['note', 'note', 'request', 'request from a journal']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]).concat([[badge('violation'), say('violation')]]));
   const request = color => pic((p, g) => { g.fillStyle = color; g.fillRect(30, 2, 4, 14); });
   h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost writes; the red band runs from the first acknowledgement to the loss')]]);
   h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],

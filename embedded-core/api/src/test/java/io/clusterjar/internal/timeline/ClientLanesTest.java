@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.internal.timeline.ClientLanes.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,40 @@ class ClientLanesTest {
                 .endsWith("\"legend\":true,\"banner\":true,\"key\":true,\"images\":0},\"wrong\":[]}");
         assertThat(page.number("drawn-operations")).isEqualTo(2);
         assertThat(page.number("drawn-losses")).isEqualTo(1);
+    }
+
+    @Test
+    void shouldMarkARequestAsLostWhenOnlyItsWriteIsLost() {
+        ClientLanes lanes = new ClientLanes(recorder.recording());
+        lanes.addRequest(1, "shop", "node-1", "SET a 1", Outcome.SUCCEEDED);
+        lanes.addRequest(1, "shop", "node-2", "SET b 1", Outcome.SUCCEEDED);
+        lanes.addLostWrite(1, "shop", "node-1", "SET a 1", 9);
+
+        assertThat(lostOperations(lanes)).containsExactly("SET a 1");
+    }
+
+    @Test
+    void shouldMarkAClientsOwnOperationAsLostWhenItsLastRequestIsLost() {
+        TimelineLane shop = recorder.lane("shop", TimelineLane.Type.CLIENT);
+        for (String operation : List.of("lost", "without a request", "kept after a lost write")) {
+            nowNs += 10;
+            recorder.record(EventKind.OPERATION, shop, null, nowNs, 0, 0, operation);
+        }
+        ClientLanes lanes = new ClientLanes(recorder.recording());
+        for (long atNs : List.of(9L, 25L, 29L)) {
+            lanes.addRequest(atNs, "shop", "node-1", "SET a 1", Outcome.SUCCEEDED);
+        }
+        lanes.addLostWrite(9, "shop", "node-1", "SET a 1", 27);
+        lanes.addLostWrite(25, "shop", "node-1", "SET a 1", 27);
+
+        assertThat(lostOperations(lanes)).containsExactly("lost");
+    }
+
+    private static List<String> lostOperations(ClientLanes lanes) {
+        return lanes.recording(0).events().stream()
+                .filter(RecordedEvent::isLostOperation)
+                .map(RecordedEvent::text)
+                .toList();
     }
 
     @Test
