@@ -232,7 +232,8 @@ test('shouldSlowOrCutALinkWhenItIsClicked', async () => {
 });
 
 test('shouldRestoreTheClusterWhenResetIsClicked', async () => {
-  await click('Reset', harness.page.locator('#header'));
+  await button('Reset', harness.page.locator('#header')).click();
+  await click('Erase and reset', menu());
   assert.deepEqual(await faults(), []);
   assert.equal(await redis('node-1', 'DBSIZE'), 0);
   await harness.page.getByText('No active faults.').waitFor();

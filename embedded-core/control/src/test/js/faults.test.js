@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useConsole } from './support/harness.js';
-import { actionsEnded, button } from './support/page.js';
+import { button } from './support/page.js';
 
 const harness = useConsole(['--masters', '3', '--replicas', '1', '--seed', '1']);
 
@@ -15,7 +15,7 @@ const SPECIAL_VALUES = {
   ring: { a: 'all' }, request: { error: 'LOADING' }, move: { node: 'node-2', from: '0' },
   'damage-file': { file: 'nodes.conf' },
 };
-/** The kinds that change the clock and are not listed as faults, with the text that then appears in the header. */
+/** The kinds that change the clock, with the text that then appears in the header. */
 const EFFECTS = { speed: '0.5× speed', freeze: 'Unfreeze' };
 
 const api = (method, path, body) => harness.tool.api(method, path, body);
@@ -26,7 +26,8 @@ const descriptions = async () => (await api('GET', '/v1/faults')).faults.map(fau
 /** Resets through the page, which then shows the result without waiting for the next poll. */
 async function reset() {
   await button(harness.page, 'Reset').click();
-  await actionsEnded(harness.page);
+  await button(menu(), 'Erase and reset').click();
+  await menu().waitFor({ state: 'detached' });
 }
 
 async function chooseKind(page, name) {

@@ -23,6 +23,5 @@ test('shouldKeepRareEventsAndTheLatestOthersWhenTheRecordingExceedsTheLimit', as
   const { records, complete } = await read([{ kind: 'recording' }, ...rare, ...events]);
 
   assert.equal(complete, false);
-  assert.deepEqual(records, [{ kind: 'recording', omitted: { operation: 2 * MAX_EVENTS_PER_KIND - 1 } },
-    ...rare, ...events.slice(-MAX_EVENTS_PER_KIND - 1)]);
+  assert.deepEqual(records, [{ kind: 'recording' }, ...rare, ...events.slice(-MAX_EVENTS_PER_KIND - 1)]);
 });

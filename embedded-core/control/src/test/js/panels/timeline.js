@@ -33,7 +33,8 @@ export function timelineTests(harness) {
     const view = await advance('2s');
 
     assert.deepEqual([view.from, view.to], [0, view.end]);
-    await waitFor('a fault and a write', async () => (await drawn()).faults === 1 && (await drawn()).operations > 0);
+    await waitFor('the freeze, the isolation and a write',
+      async () => (await drawn()).faults === 2 && (await drawn()).operations > 0);
     assert.deepEqual(await frame().locator('.lane b').allTextContents(),
       ['node-1', 'node-4', 'node-2', 'node-5', 'node-3', 'node-6', 'shop']);
   });

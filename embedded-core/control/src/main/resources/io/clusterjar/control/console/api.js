@@ -24,17 +24,22 @@ export class ApiError extends Error {
 
 /** Moves the token from the URL fragment to sessionStorage, so that it is not shown, bookmarked or shared. */
 export function takeTokenFromUrl() {
-  const fragment = new URLSearchParams(location.hash.slice(1).replaceAll('+', '%2B'));
+  const fragment = fragmentOf(location.hash);
   const token = fragment.get('token');
   if (token === null) return;
-  setToken(token);
+  sessionStorage.setItem(TOKEN_KEY, token);
   fragment.delete('token');
   history.replaceState(null, '', location.pathname + location.search + (fragment.size ? `#${fragment}` : ''));
 }
 
-/** @param {string} token */
-export function setToken(token) {
-  sessionStorage.setItem(TOKEN_KEY, token);
+/** @param {string} text a token, or text that contains the console's link */
+export function setToken(text) {
+  sessionStorage.setItem(TOKEN_KEY, fragmentOf(text).get('token') ?? text);
+}
+
+/** @param {string} text */
+function fragmentOf(text) {
+  return new URLSearchParams(/#(\S*)/.exec(text)?.[1]?.replaceAll('+', '%2B'));
 }
 
 /** Returns the deployment that requests address by default. */

@@ -23,6 +23,22 @@ export function actionButton(label, action, attributes = {}) {
 }
 
 /**
+ * Ignores the further clicks of a double click if they hit another button than the first. The first click may have
+ * moved that button under the pointer, as when it removes a row from a list.
+ */
+export function initDoubleClickGuard() {
+  /** @type {Element | null} */
+  let first = null;
+  document.addEventListener('click', event => {
+    const button = event.target instanceof Element ? event.target.closest('button') : null;
+    if (event.detail === 1) first = button;
+    if (event.detail <= 1 || !button || button === first) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }, { capture: true });
+}
+
+/**
  * Creates a small button that opens a menu beside itself.
  * @param {string} label
  * @param {(anchor: HTMLElement) => void} open

@@ -1,5 +1,6 @@
 // The console's entry point: mounts the panels and starts polling.
 import { takeTokenFromUrl } from './api.js';
+import { initDoubleClickGuard } from './controls.js';
 import { byId } from './dom.js';
 import { initPopovers } from './menus/popover.js';
 import { mountActions } from './panels/actions.js';
@@ -20,6 +21,7 @@ window.addEventListener('hashchange', () => {
 });
 initTheme();
 initPopovers();
+initDoubleClickGuard();
 mountConnection(byId('connection'));
 mountHeader(byId('header'));
 mountStage(byId('stage-panel'));

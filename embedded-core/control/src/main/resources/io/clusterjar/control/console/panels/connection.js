@@ -38,7 +38,7 @@ export function mountConnection(cover) {
 
 /** @param {import('../api.js').ApiError} error */
 function describe(error) {
-  const advice = 'Open the link that "clusterjar up --console" printed, or paste its token here.';
+  const advice = 'Open the link that "clusterjar up --console" printed, or paste the link or its token here.';
   if (error.status === 401) {
     return error.code === 'no-token-in-url'
       ? ['The console needs a token', advice]

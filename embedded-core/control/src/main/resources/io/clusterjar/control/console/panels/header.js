@@ -3,6 +3,7 @@ import { deployment } from '../api.js';
 import { actionButton, select } from '../controls.js';
 import { h, setAttributes, setText } from '../dom.js';
 import { formatTime, plural } from '../format.js';
+import { closePopover, openPopover } from '../menus/popover.js';
 import { act, currentState, subscribe } from '../store.js';
 import { toggleTheme } from '../theme.js';
 import { groupsOf, mastersOf, networkFaults, rivalMasters, slotRanges } from '../topology.js';
@@ -18,8 +19,11 @@ const FROZEN = 'frozen';
 export function mountHeader(header) {
   const summary = h('span', { id: 'summary' });
   const health = h('span', { id: 'health', role: 'status' });
-  const reset = actionButton('Reset', () => act('POST', '/v1/reset', {}),
-    { class: 'needs-server', title: 'Heal all faults and restore the initial topology and data' });
+  const reset = h('button', {
+    'class': 'needs-server', 'aria-haspopup': 'dialog',
+    'title': 'Heal all faults and restore the initial topology and data',
+  }, 'Reset');
+  reset.addEventListener('click', () => confirmReset(reset));
   header.append(h('img', { src: 'icon.svg', alt: '', width: 22, height: 22 }), h('h1', {}, 'clusterjar'),
     health, summary, clockControls(), reset,
     h('button', { onclick: toggleTheme, title: 'Switch between light and dark' }, 'Theme'));
@@ -29,6 +33,20 @@ export function mountHeader(header) {
     setAttributes(health, { 'data-level': level });
     setText(summary, [deployment() === 'demo' && 'demo', state.kind, plural(state.nodes.length, 'node'), state.version]
       .filter(Boolean).join(' · '));
+  });
+}
+
+/** @param {HTMLElement} anchor */
+function confirmReset(anchor) {
+  openPopover({
+    title: 'Reset the deployment?', anchor,
+    content: [
+      h('p', {}, 'This erases the recorded actions, the timeline and all keys. To keep the actions or the timeline, '
+        + 'download them first.'),
+      h('div', { class: 'row' },
+        actionButton('Erase and reset', () => act('POST', '/v1/reset', {}), { class: 'primary' }),
+        h('button', { onclick: closePopover }, 'Cancel')),
+    ],
   });
 }
 

@@ -4,16 +4,15 @@
 export const MAX_EVENTS_PER_KIND = 2000;
 
 const SLICE_LINES = 4000;
-/** Records that describe the recording and are not events. */
-const HEADER_KINDS = new Set(['recording', 'failure', 'lane', 'fault', 'node-fault', 'packets']);
+/** The records that describe the recording, and lost writes, which the page counts. */
+const UNLIMITED_KINDS = new Set(['recording', 'failure', 'lane', 'fault', 'node-fault', 'packets', 'lost-write']);
 // Quotes inside JSON strings are escaped, so these patterns only match fields.
 const KIND = /"kind":"([^"]*)"/;
 const LANE = /"lane":"([^"]*)"/;
 
 /**
  * Reads a response in the JSON Lines format. Beyond the limit, only each lane's latest event of a kind is kept,
- * because it determines the lane's state, such as its role. The field `omitted` of the first record counts the others
- * by kind.
+ * because it determines the lane's state, such as its role.
  * @param {Response} response
  * @returns {Promise<{records: unknown[], complete: boolean}>}
  */
@@ -21,8 +20,7 @@ export async function readRecords(response) {
   const lines = (await response.text()).split('\n');
   /** @type {Map<string, {count: number, olderLanes: Set<string>}>} */
   const kinds = new Map();
-  /** @type {Record<string, number>} */
-  const omitted = {};
+  let complete = true;
   const records = [];
   for (let index = lines.length - 1; index >= 0; index--) {
     if (index > 0 && index % SLICE_LINES === 0) await new Promise(resolve => setTimeout(resolve));
@@ -31,15 +29,15 @@ export async function readRecords(response) {
     const kind = KIND.exec(line)?.[1] ?? '';
     const seen = kinds.get(kind) ?? { count: 0, olderLanes: new Set() };
     kinds.set(kind, seen);
-    if (++seen.count > MAX_EVENTS_PER_KIND && !HEADER_KINDS.has(kind)) {
+    if (++seen.count > MAX_EVENTS_PER_KIND && !UNLIMITED_KINDS.has(kind)) {
       const lane = LANE.exec(line)?.[1] ?? '';
       if (seen.olderLanes.has(lane)) {
-        omitted[kind] = (omitted[kind] ?? 0) + 1;
+        complete = false;
         continue;
       }
       seen.olderLanes.add(lane);
     }
-    records.push(kind === 'recording' ? { ...JSON.parse(line), omitted } : JSON.parse(line));
+    records.push(JSON.parse(line));
   }
-  return { records: records.reverse(), complete: Object.keys(omitted).length === 0 };
+  return { records: records.reverse(), complete };
 }

@@ -24,8 +24,9 @@ const PAUSE_FACTOR = 6;
 const REQUEST_TIMEOUT_MS = 30_000;
 /** The most frequent marks of the timeline: glyph, colour and meaning. */
 const MARKS = [
-  ['▸', 'good', 'started'], ['S', 'good', 'cluster state'], ['●', 'warn', 'suspects'], ['⚑', 'bad', 'FAIL'],
-  ['★', 'warn', 'elected'], ['✕', 'bad', 'blocked'], ['L', 'bad', 'lost write'], ['⌁', 'good', 'replication link'],
+  ['▸', 'good', 'started'], ['S', 'good', 'cluster state'], ['●', 'warn', 'suspects'], ['●', 'good', 'reachable'],
+  ['⚑', 'bad', 'FAIL'], ['★', 'warn', 'elected'], ['✕', 'bad', 'blocked'], ['L', 'bad', 'lost write'],
+  ['⌁', 'good', 'replication link'],
 ];
 
 /** @param {HTMLElement} panel */
@@ -46,7 +47,8 @@ export function mountTimeline(panel) {
   const legend = h('button', { class: 'small', title: 'List all symbols and keys', onclick: showLegend }, 'Legend');
   const partial = h('span', {
     class: 'timeline-partial', hidden: true,
-    title: `Shows the latest ${formatCount(MAX_EVENTS_PER_KIND)} events of each kind. The download has all events.`,
+    title: `Shows all lost writes, and the latest ${formatCount(MAX_EVENTS_PER_KIND)} events of each other kind. `
+      + 'The download has all events.',
   }, 'Older events omitted');
   panel.append(
     h('div', { class: 'panel-head' }, h('h2', {}, 'Timeline'), key, status, partial, legend, fit, save, enlarge),
