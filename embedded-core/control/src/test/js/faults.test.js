@@ -144,7 +144,8 @@ test('shouldRunAndStopAPlanWhenItIsPasted', async () => {
   await page.locator('#faults li', { hasText: 'isolate node-1' }).waitFor();
 
   await button(page, `Heal ${fault.description}`).click();
-  await page.getByText('No active faults.').waitFor();
+  await page.locator('#faults li').first().waitFor({ state: 'detached' });
+  assert.deepEqual(await page.locator('#faults-panel li > span').allTextContents(), ['freeze']);
   assert.deepEqual(await descriptions(), []);
   await reset();
 });

@@ -232,8 +232,8 @@ public final class Timeline {
      *   <li>{@code drop}: every notable packet is recorded; of the others, only those with {@code nth} 1, 2, 4, 8 and
      *       so on.
      *   <li>{@code operation}: {@code began} is the send time. {@code outcome} is 0 for success, 1 for rejected and 2
-     *       for unknown. For a recorded request, {@code other} is the node. An operation that succeeded, but whose
-     *       last request is a lost write, also has the field {@code lost} with the value 1.
+     *       for unknown. For a recorded request, {@code other} is the node. A successful operation whose text starts
+     *       with the command and key of a write that it lost also has the field {@code lost}, with the value 1.
      *   <li>{@code running}: a node without a role, such as a sentinel, was running when the timeline was cleared.
      *   <li>{@code lost-write}: the node {@code other} acknowledged the write at {@code t}, and discarded it at
      *       {@code discarded}.

@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Adds recorded requests and lost writes to a recording, in a lane per client. */
 public final class ClientLanes {
@@ -23,12 +23,20 @@ public final class ClientLanes {
     private final Map<String, TimelineLane> lanes = new LinkedHashMap<>();
     private final Set<TimelineLane> lanesWithRequests = new HashSet<>();
     private final List<RecordedEvent> added = new ArrayList<>();
-    /** The last request at each time, for the lanes that show their own operations instead of requests. */
-    private final Map<TimelineLane, NavigableMap<Long, Request>> hiddenRequests = new HashMap<>();
+    /** The times at which lost writes were acknowledged. */
+    private final Map<Write, NavigableSet<Long>> lostAtNs = new HashMap<>();
 
-    private final Set<Request> lost = new HashSet<>();
+    /** What a lost write has in common with the operation that reports it, whose text the client may have chosen. */
+    private record Write(String lane, List<String> commandAndKey) {
+        /** Ends a word, or the first key of a range such as {@code order:1..10}. */
+        private static final Pattern SEPARATOR = Pattern.compile(" |\\.\\.");
 
-    private record Request(long atNs, String lane, String node, String text) {}
+        static Write of(RecordedEvent event) {
+            return new Write(
+                    event.laneName(),
+                    SEPARATOR.splitAsStream(event.text()).limit(2).toList());
+        }
+    }
 
     /** The outcomes of {@link EventKind#OPERATION}, in the order of their numbers. */
     public enum Outcome {
@@ -50,20 +58,17 @@ public final class ClientLanes {
     /** Adds a request, unless the client's lane already has operations from a journal or from the test. */
     public void addRequest(long atNs, String client, String node, String text, Outcome outcome) {
         TimelineLane lane = client(client);
-        if (lanesWithRequests.contains(lane)) {
-            hiddenRequests
-                    .computeIfAbsent(lane, absent -> new TreeMap<>())
-                    .put(atNs, new Request(atNs, lane.name(), node, text));
-        } else {
+        if (!lanesWithRequests.contains(lane)) {
             added.add(new RecordedEvent(
                     0, atNs, EventKind.OPERATION, lane, node(node), atNs, outcome.ordinal(), 0, text));
         }
     }
 
     public void addLostWrite(long acknowledgedNs, String client, String node, String text, long discardedNs) {
-        lost.add(new Request(acknowledgedNs, client(client).name(), node, text));
-        added.add(new RecordedEvent(
-                0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text));
+        RecordedEvent write = new RecordedEvent(
+                0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text);
+        added.add(write);
+        lostAtNs.computeIfAbsent(Write.of(write), absent -> new TreeSet<>()).add(acknowledgedNs);
     }
 
     private TimelineLane node(String name) {
@@ -107,26 +112,23 @@ public final class ClientLanes {
 
     private void markLostOperations(List<RecordedEvent> events) {
         Map<String, Long> previousNs = new HashMap<>();
-        for (int i = 0; i < events.size() && !lost.isEmpty(); i++) {
+        for (int i = 0; i < events.size() && !lostAtNs.isEmpty(); i++) {
             RecordedEvent event = events.get(i);
             if (event.kind() != EventKind.OPERATION) {
                 continue;
             }
-            long sinceNs = Math.min(event.a(), previousNs.getOrDefault(event.laneName(), 0L));
+            // A client may also record an operation after its requests.
+            long sinceNs = Math.min(event.a(), previousNs.getOrDefault(event.laneName(), -1L) + 1);
             previousNs.put(event.laneName(), event.atNs());
-            if (event.b() == Outcome.SUCCEEDED.ordinal() && lost.contains(lastRequest(event, sinceNs))) {
+            if (event.b() == Outcome.SUCCEEDED.ordinal() && isLostSince(event, sinceNs)) {
                 events.set(i, event.asLostOperation());
             }
         }
     }
 
-    /** Returns the request whose result an operation reports. A client may record an operation after its requests. */
-    private @Nullable Request lastRequest(RecordedEvent operation, long sinceNs) {
-        NavigableMap<Long, Request> requests = hiddenRequests.get(operation.lane());
-        if (requests == null) {
-            return new Request(operation.atNs(), operation.laneName(), operation.otherName(), operation.text());
-        }
-        Map.Entry<Long, Request> last = requests.floorEntry(operation.atNs());
-        return last == null || last.getKey() < sinceNs ? null : last.getValue();
+    private boolean isLostSince(RecordedEvent operation, long sinceNs) {
+        NavigableSet<Long> times = lostAtNs.get(Write.of(operation));
+        Long latestNs = times == null ? null : times.floor(operation.atNs());
+        return latestNs != null && latestNs >= sinceNs;
     }
 }

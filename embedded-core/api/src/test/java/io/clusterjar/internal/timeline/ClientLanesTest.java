@@ -55,20 +55,18 @@ class ClientLanesTest {
     }
 
     @Test
-    void shouldMarkAClientsOwnOperationAsLostWhenItsLastRequestIsLost() {
+    void shouldMarkAClientsOwnOperationAsLostWhenItNamesALostWrite() {
         TimelineLane shop = recorder.lane("shop", TimelineLane.Type.CLIENT);
-        for (String operation : List.of("lost", "without a request", "kept after a lost write")) {
-            nowNs += 10;
+        nowNs = 10;
+        for (String operation : List.of("SET a1..2 -> OK", "GET a1 -> 1", "SET a10 -> OK")) {
             recorder.record(EventKind.OPERATION, shop, null, nowNs, 0, 0, operation);
         }
+        nowNs = 20;
+        recorder.record(EventKind.OPERATION, shop, null, nowNs, 0, 0, "SET a1 -> OK");
         ClientLanes lanes = new ClientLanes(recorder.recording());
-        for (long atNs : List.of(9L, 25L, 29L)) {
-            lanes.addRequest(atNs, "shop", "node-1", "SET a 1", Outcome.SUCCEEDED);
-        }
-        lanes.addLostWrite(9, "shop", "node-1", "SET a 1", 27);
-        lanes.addLostWrite(25, "shop", "node-1", "SET a 1", 27);
+        lanes.addLostWrite(10, "shop", "node-1", "SET a1 1", 15);
 
-        assertThat(lostOperations(lanes)).containsExactly("lost");
+        assertThat(lostOperations(lanes)).containsExactly("SET a1..2 -> OK");
     }
 
     private static List<String> lostOperations(ClientLanes lanes) {
