@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { button, demoShown, exitDemo } from '../support/page.js';
+import { actionsEnded, button, demoShown, exitDemo, startDemo } from '../support/page.js';
 
 /** Runs in the page. Holds timers of more than 2 s, which are autoplay's pauses, until `endPauses()` is called. */
 function holdPauses() {
@@ -73,5 +73,35 @@ export function demoTests(harness) {
     await page.locator('#stage [data-endpoint="node-6"]').waitFor();
     await page.frameLocator('#timeline-panel iframe').locator('.lane[data-lane="node-6"]').waitFor();
     assert.equal(await page.locator(':focus').getAttribute('aria-label'), 'Demo');
+  });
+
+  test('shouldReportNoLossAndMarkTheStepsWhenThePartitionIsHealedEarly', async t => {
+    const { page, tool } = harness;
+    const next = async step => {
+      await button(panel(), 'Next step').click();
+      await demoShown(page, 'split-brain', step);
+    };
+    await startDemo(page, 'split-brain');
+    t.after(() => exitDemo(page));
+    for (const step of [1, 2, 3]) await next(step);
+
+    await page.locator('#faults').getByRole('button', { name: /^Heal / }).click();
+    await page.locator('#faults li').waitFor({ state: 'detached' });
+    await actionsEnded(page);
+    for (const step of [4, 5]) await next(step);
+
+    assert.match(await page.locator('.demo-verdict').innerText(),
+      /No acknowledged write was lost, out of 30\. node-2 is a master and has 30 keys\./);
+    for (const node of ['node-2', 'node-5']) assert.equal(await tool.redis(node, ['DBSIZE'], { demo: true }), 30);
+    const rows = page.locator('.demo-steps li');
+    const looks = await rows.evaluateAll(all => all.map(row => ({
+      struck: getComputedStyle(row.querySelector('span')).textDecorationLine === 'line-through',
+      badge: getComputedStyle(row, '::before').borderColor,
+    })));
+    assert.deepEqual(looks.map(look => look.struck), [false, false, false, ...Array(7).fill(true)]);
+    assert.equal(new Set(looks.slice(2, 6).map(look => look.badge)).size, 4);
+    assert.match(await rows.nth(3).innerText(), /Not as scripted: /);
+    assert.match(await rows.nth(4).innerText(), /Failed: /);
+    assert.equal(await page.locator('.demo-steps [aria-current]').count(), 0);
   });
 }

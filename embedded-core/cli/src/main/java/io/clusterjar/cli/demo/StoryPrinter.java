@@ -52,7 +52,8 @@ final class StoryPrinter {
         JsonNode step = status.path("steps").path(number - 1);
         String margin = String.format(
                 Locale.ROOT, "%2d %6.1fs  ", number, step.path("timeMs").asLong() / 1000.0);
-        print(margin, INDENT, step.path("text").asText(), null);
+        boolean happened = step.path("outcome").asText().equals("as-scripted");
+        print(margin, INDENT, (happened ? "" : "Script: ") + step.path("text").asText(), null);
         if (commands) {
             for (JsonNode action : step.path("actions")) {
                 out.println(INDENT + "$ " + Text.line(action.path("cli").asText()));

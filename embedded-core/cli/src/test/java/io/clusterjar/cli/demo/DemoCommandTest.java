@@ -105,7 +105,9 @@ class DemoCommandTest {
 
             assertThat(command.play(api, started)).isEqualTo(1);
         }
-        assertThat(out.toString(UTF_8)).contains("UNEXPECTED: The demo stopped");
+        assertThat(out.toString(UTF_8))
+                .contains("Script: The slot is marked", "-> Failed: ")
+                .contains("UNEXPECTED: No acknowledged write was lost, out of 10.");
     }
 
     @Test

@@ -96,6 +96,11 @@ public final class Writers implements SessionState {
         return true;
     }
 
+    /** Sends the writes that are due, which the writers' own threads would send a moment later. */
+    public void catchUp() {
+        running().forEach(ContinuousWriter::writeIfDue);
+    }
+
     /** Adds a batch to the timeline, the client's counts and the recording. */
     void record(Writer.Batch batch) {
         batch.runs().forEach(Writer::showInTimeline);

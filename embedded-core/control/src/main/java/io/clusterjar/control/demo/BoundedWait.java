@@ -1,7 +1,6 @@
 package io.clusterjar.control.demo;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
 import java.time.Duration;
 import java.util.Map;
@@ -28,8 +27,10 @@ final class BoundedWait {
     /** Advances the clock until the condition holds, and throws {@link IllegalStateException} at the limit. */
     void advanceUntil(String condition) {
         if (!stage.deployment().clock().advanceUntil(resolve(condition), LIMIT)) {
-            throw new IllegalStateException(
-                    "The condition " + condition + " did not hold within " + LIMIT.toSeconds() + "s of cluster time");
+            stage.recordAdvance(LIMIT);
+            throw new IllegalStateException("The condition " + condition + " did not hold within " + LIMIT.toSeconds()
+                    + "s of cluster time"
+                    + (fields.containsKey("node") ? "; " + stage.role(node("node").name()) : ""));
         }
     }
 
@@ -53,10 +54,10 @@ final class BoundedWait {
     }
 
     private boolean isReplaced(RedisDeployment deployment, ClusterNode old) {
-        return deployment.nodes().stream()
-                .filter(node -> !node.equals(old) && node.isRunning() && node.isMaster())
-                .anyMatch(node -> !stage.topology().hasSlots()
-                        || node.owns(EmbeddedCluster.slotOf(String.valueOf(fields.get("key")))));
+        return deployment
+                .findMasterOf(String.valueOf(fields.getOrDefault("key", fields.get("masterName"))))
+                .filter(master -> !master.equals(old))
+                .isPresent();
     }
 
     private BooleanSupplier onNode(Predicate<ClusterNode> condition) {

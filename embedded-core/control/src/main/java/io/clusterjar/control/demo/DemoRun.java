@@ -3,7 +3,9 @@ package io.clusterjar.control.demo;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.demo.DemoStatus.DemoStep;
 import io.clusterjar.control.demo.DemoStatus.DemoVerdict;
+import io.clusterjar.control.demo.DemoStatus.StepOutcome;
 import io.clusterjar.control.http.Router;
+import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.DemoHolder;
 import io.clusterjar.control.session.Session;
@@ -11,7 +13,6 @@ import io.clusterjar.control.session.SessionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a demo, kept in the session of its deployment. Thread-safe: one step runs at a time, and {@link #status}
@@ -31,7 +32,7 @@ final class DemoRun implements SessionState {
         steps = story.steps();
         stage = new Stage(router, session);
         List<DemoStep> pending = steps.stream()
-                .map(step -> new DemoStep(step.text(), false, null, null, List.of()))
+                .map(step -> new DemoStep(step.text(), false, null, null, null, List.of()))
                 .toList();
         status = new DemoStatus(demo.name(), demo.title(), demo.summary(), 0, pending, null);
     }
@@ -68,53 +69,57 @@ final class DemoRun implements SessionState {
             }
             status = runStep(status.completed());
             return status;
+        } catch (ApiException | IllegalStateException e) {
+            if (session.isClosed()) {
+                throw ApiException.conflict("The demo was ended while the step was running");
+            }
+            throw e;
         } finally {
             stepping.unlock();
         }
     }
 
     private DemoStatus runStep(int index) {
-        // Counted first, because a wait that times out logs the time that it skipped.
-        String interference = otherActions();
-        String result;
-        DemoVerdict verdict;
-        try {
-            result = steps.get(index).action().apply(stage);
-            verdict = index == steps.size() - 1 ? verdict() : null;
-        } catch (ApiException | IllegalStateException e) {
-            if (session.isClosed()) {
-                throw ApiException.conflict("The demo was ended while the step was running");
-            }
-            result = "Failed: "
-                    + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            verdict =
-                    new DemoVerdict("The demo stopped, because step " + (index + 1) + " failed." + interference, false);
-        }
-        return after(index, result, verdict);
-    }
-
-    private DemoStatus after(int index, String result, @Nullable DemoVerdict verdict) {
         List<DemoStep> updated = new ArrayList<>(status.steps());
-        updated.set(index, new DemoStep(steps.get(index).text(), true, result, session.timeMs(), stage.takeActions()));
+        DemoStep step = perform(steps.get(index));
+        updated.set(index, step);
+        DemoVerdict verdict = null;
+        if (index == steps.size() - 1 || step.outcome() == StepOutcome.FAILED) {
+            stage.stopWriters();
+            verdict = Verdicts.of(story, stage, updated);
+            List<Action> actions = new ArrayList<>(step.actions());
+            actions.addAll(stage.takeActions());
+            updated.set(index, new DemoStep(step.text(), true, step.outcome(), step.result(), step.timeMs(), actions));
+            updated.subList(index + 1, updated.size())
+                    .replaceAll(later -> new DemoStep(later.text(), false, StepOutcome.SKIPPED, null, null, List.of()));
+        }
         return new DemoStatus(
                 status.name(), status.title(), status.summary(), index + 1, List.copyOf(updated), verdict);
     }
 
-    private DemoVerdict verdict() {
-        String outcome = story.outcome(stage);
-        stage.expect(session.generation() == 0, "the deployment not to be reset");
-        List<String> unmet = stage.unmetExpectations();
-        if (unmet.isEmpty()) {
-            return new DemoVerdict(outcome + " " + story.conclusion(), true);
+    private DemoStep perform(Story.Step step) {
+        StepOutcome outcome = StepOutcome.AS_SCRIPTED;
+        String result;
+        try {
+            stage.beginStep();
+            result = step.action().apply(stage);
+            long others = stage.acknowledgedByNodes() - stage.acknowledged();
+            if (others > 0) {
+                result += " The nodes have also acknowledged " + Stage.count(others, "write") + " outside the script.";
+            }
+            List<String> unmet = stage.takeUnmetExpectations();
+            if (!unmet.isEmpty()) {
+                outcome = StepOutcome.DIFFERED;
+                result = "Not as scripted: expected " + String.join("; ", unmet) + ". " + result;
+            }
+        } catch (ApiException | IllegalStateException e) {
+            if (session.isClosed()) {
+                throw e;
+            }
+            outcome = StepOutcome.FAILED;
+            result = "Failed: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         }
-        return new DemoVerdict(
-                outcome + " This differs from the script, which expected " + String.join("; ", unmet) + "."
-                        + otherActions(),
-                false);
-    }
-
-    private String otherActions() {
-        long count = stage.otherActions();
-        return count == 0 ? "" : " The action log has " + Stage.count(count, "action") + " that the demo did not make.";
+        return new DemoStep(step.text(), true, outcome, result, session.timeMs(), stage.takeActions());
     }
 }

@@ -21,12 +21,23 @@ record DemoStatus(
         @JsonPropertyDescription("Null until the last step has run or a step has failed.") @Nullable
         DemoVerdict verdict) {
 
+    enum StepOutcome {
+        AS_SCRIPTED,
+        DIFFERED,
+        FAILED,
+        SKIPPED
+    }
+
     record DemoStep(
-            @JsonPropertyDescription("One sentence that explains the step.")
+            @JsonPropertyDescription("One sentence of the script. It has happened only if outcome is as-scripted.")
             String text,
 
             @JsonPropertyDescription("Whether the step has run.")
             boolean done,
+
+            @JsonPropertyDescription("Null while the step is pending. The steps after a failed one are skipped.")
+            @Nullable
+            StepOutcome outcome,
 
             @JsonPropertyDescription("The facts observed after the step, or null before it.") @Nullable
             String result,
@@ -38,7 +49,7 @@ record DemoStatus(
             List<Action> actions) {}
 
     record DemoVerdict(
-            @JsonPropertyDescription("The observed outcome, followed by the conclusion or by what differed.")
+            @JsonPropertyDescription("The number of lost writes, followed by the conclusion or by what differed.")
             String text,
 
             @JsonPropertyDescription("Whether every step had the outcome that its text describes.")

@@ -27,38 +27,46 @@ final class LostWriteStory implements Story {
     }
 
     private String fill(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
-        stage.await("replicated");
-        stage.advance(1);
-        return writes + "; " + stage.keys(REPLICA) + ".";
+        return stage.fill(CLIENT, MASTER, REPLICA) + "; " + stage.keys(REPLICA) + ".";
     }
 
     private String stall(Stage stage) {
+        stage.expectReplica(REPLICA, MASTER);
         stall = stage.inject(Map.of(
                 "kind", "partition", "a", List.of(MASTER), "b", List.of(REPLICA), "planes", List.of("replication")));
         stage.advance(1);
+        if (!stage.node(REPLICA).isRunning() || stage.node(REPLICA).isMaster()) {
+            return stage.role(REPLICA) + ".";
+        }
         boolean linked = stage.node(REPLICA).isLinkedTo(stage.node(MASTER));
         return "node-5 reports master_link_status:" + (linked ? "up." : "down.");
     }
 
     private String write(Stage stage) {
-        return stage.writeAll(CLIENT, 1) + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
+        stage.expect(stage.isActive(stall), "the link to be stalled");
+        return stage.writeTo(MASTER, CLIENT, 1) + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
     }
 
     private String crash(Stage stage) {
+        stage.expectMaster(MASTER);
+        long keys = stage.storedKeys(MASTER);
         stage.crash(MASTER);
+        stage.expect(stage.isActive(stall) && stage.storedKeys(REPLICA) < keys, "the stall to hold back the write");
         stage.mark();
         return stage.role(MASTER) + "; " + stage.keys(REPLICA) + ".";
     }
 
     private String fail(Stage stage) {
+        stage.requireDown(MASTER);
         stage.await("sees-failed", REPLICA, MASTER);
         return "Marked as FAIL by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
                 + stage.sinceMark() + ".";
     }
 
     private String elect(Stage stage) {
-        stage.await("master", REPLICA);
+        stage.requireDown(MASTER);
+        stage.awaitElection(REPLICA);
+        stage.expect(!stage.lostWrites().isEmpty(), "node-5 to lack the last write");
         return "After " + stage.sinceMark() + ", " + stage.roleAndKeys(REPLICA) + ".";
     }
 
@@ -73,9 +81,8 @@ final class LostWriteStory implements Story {
     public String outcome(Stage stage) {
         List<LostWrite> lost = stage.lostWrites();
         stage.expect(lost.size() == 1, "exactly one lost write");
-        stage.expect(stage.node(REPLICA).keyCount() == stage.acknowledged() - 1, "node-5 to lack exactly one key");
-        return Stage.count(lost.size(), "acknowledged write") + " lost"
-                + (lost.size() == 1 ? ": " + lost.get(0).request() : "") + ".";
+        stage.expectMaster(REPLICA);
+        return lost.isEmpty() ? "" : "The lost write is " + lost.get(0).request() + ".";
     }
 
     @Override

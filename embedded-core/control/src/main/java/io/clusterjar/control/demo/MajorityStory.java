@@ -36,46 +36,58 @@ final class MajorityStory implements Story {
 
     private String fill(Stage stage) {
         stage.placeClient(CLIENT, SURVIVOR);
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
-        stage.await("replicated");
-        stage.advance(1);
-        return writes + "; " + stage.keys(REPLICA) + ".";
+        return stage.fill(CLIENT, CRASHED, REPLICA) + "; " + stage.keys(REPLICA) + ".";
     }
 
     private String stopTwo(Stage stage) {
         stage.crash(CRASHED);
         pause = stage.inject(Map.of("kind", "pause", "node", PAUSED));
         stage.mark();
+        stage.expect(stage.nodesThat(ClusterNode::isMaster).equals(SURVIVOR), "node-1 to be the only running master");
         return stage.role(CRASHED) + "; " + stage.role(PAUSED) + ".";
     }
 
     private String suspect(Stage stage) {
+        requireMinority(stage);
         stage.await("cluster-down", SURVIVOR);
         ClusterNode survivor = stage.node(SURVIVOR);
         List<String> suspected = stage.deployment().nodes().stream()
                 .filter(survivor::suspects)
                 .map(ClusterNode::name)
                 .toList();
-        return "After " + stage.sinceMark() + ", node-1 suspects " + String.join(" and ", suspected) + "; "
-                + stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED))) + " marks node-2 as FAIL.";
+        String marking = stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED)));
+        stage.expect(suspected.containsAll(List.of(CRASHED, PAUSED)), "node-1 to suspect both");
+        stage.expect(!survivor.seesFailed(stage.node(CRASHED)), "no FAIL without a majority");
+        return "After " + stage.sinceMark() + ", node-1 suspects "
+                + (suspected.isEmpty() ? "no node" : String.join(" and ", suspected)) + "; " + marking
+                + " marks node-2 as FAIL.";
+    }
+
+    private void requireMinority(Stage stage) {
+        stage.requireDown(CRASHED);
+        stage.require(pause);
     }
 
     private String waitInVain(Stage stage) {
+        requireMinority(stage);
         stage.advance(30);
         boolean promoted =
                 stage.node(REPLICA).isMaster() || stage.node("node-6").isMaster();
         stage.expect(!promoted, "no promotion without a majority");
-        withoutMajority = (promoted ? "A" : "No") + " replica was promoted in " + stage.sinceMark();
+        withoutMajority = stage.sinceMark();
         return stage.role(REPLICA) + "; " + stage.role("node-6") + ".";
     }
 
     private String refuse(Stage stage) {
+        requireMinority(stage);
         Stage.Writes writes = stage.write(CLIENT, 10, SURVIVOR_TAG);
         stage.expect(writes.allRefusedWith("CLUSTERDOWN"), "node-1 to reply CLUSTERDOWN");
         return writes + ".";
     }
 
     private String resume(Stage stage) {
+        stage.requireDown(CRASHED);
+        stage.expect(stage.isActive(pause), "node-3 to hang until this step");
         stage.heal(pause);
         stage.mark();
         stage.await("sees-failed", REPLICA, CRASHED);
@@ -84,20 +96,22 @@ final class MajorityStory implements Story {
     }
 
     private String elect(Stage stage) {
-        stage.await("master", REPLICA);
+        stage.requireDown(CRASHED);
+        stage.awaitElection(REPLICA);
         withMajority = stage.sinceMark();
         return stage.role(REPLICA) + " in epoch " + stage.node(REPLICA).configEpoch() + ".";
     }
 
     private String writeAgain(Stage stage) {
         stage.await("cluster-ok");
-        return stage.writeAll(CLIENT, 10) + "; " + stage.keys(REPLICA) + ".";
+        return stage.writeTo(REPLICA, CLIENT, 10) + "; " + stage.keys(REPLICA) + ".";
     }
 
     @Override
     public String outcome(Stage stage) {
-        return withoutMajority + " with one master of three; node-5 was a master " + withMajority
-                + " after node-3 resumed; " + stage.expectNoLoss(REPLICA) + ".";
+        stage.expectNoLoss(REPLICA);
+        return "No replica was promoted in " + withoutMajority + " with one master of three; node-5 was a master "
+                + withMajority + " after node-3 resumed.";
     }
 
     @Override

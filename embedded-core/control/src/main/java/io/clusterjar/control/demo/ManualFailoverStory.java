@@ -30,10 +30,7 @@ final class ManualFailoverStory implements Story {
     }
 
     private String fill(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
-        stage.await("replicated");
-        stage.advance(1);
-        return writes + "; " + stage.keys(REPLICA) + ".";
+        return stage.fill(CLIENT, MASTER, REPLICA) + "; " + stage.keys(REPLICA) + ".";
     }
 
     private String lag(Stage stage) {
@@ -43,20 +40,25 @@ final class ManualFailoverStory implements Story {
                 "b", List.of(REPLICA),
                 "latency", "2s",
                 "planes", List.of("replication")));
-        return stage.writeAll(CLIENT, 10) + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
+        Stage.Writes writes = stage.writeTo(MASTER, CLIENT, 10);
+        stage.expectReplica(REPLICA, MASTER);
+        return writes + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
     }
 
     private String request(Stage stage) {
-        keysBehind = stage.node(MASTER).keyCount() - stage.node(REPLICA).keyCount();
+        keysBehind = stage.storedKeys(MASTER) - stage.storedKeys(REPLICA);
         stage.mark();
         String reply = stage.command(REPLICA, "CLUSTER", "FAILOVER");
         stage.advance(1);
-        stage.expect(keysBehind > 0 && !stage.node(REPLICA).isMaster(), "node-5 to wait while it lags");
+        stage.expect(reply.equals("OK"), "the reply OK");
+        stage.expect(keysBehind > 0, "node-5 to lag");
+        stage.expectReplica(REPLICA, MASTER);
         return "The reply is " + reply + "; 1s later, " + stage.roleAndKeys(REPLICA) + ".";
     }
 
     private String elect(Stage stage) {
-        stage.await("master", REPLICA);
+        stage.awaitElection(REPLICA);
+        stage.expect(stage.lostWrites().isEmpty(), "node-5 to catch up before the election");
         took = stage.sinceMark();
         return "After " + took + ", " + stage.roleAndKeys(REPLICA) + ".";
     }
@@ -69,15 +71,15 @@ final class ManualFailoverStory implements Story {
     }
 
     private String redirect(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        Stage.Writes writes = stage.writeTo(REPLICA, CLIENT, 10);
         stage.expect(writes.moved() > 0, "a MOVED redirect");
         return writes + " after " + Stage.count(writes.moved(), "MOVED redirect") + "; " + stage.keys(REPLICA) + ".";
     }
 
     @Override
     public String outcome(Stage stage) {
-        return stage.expectNoLoss(REPLICA) + ". node-5 was " + Stage.count(keysBehind, "write")
-                + " behind, and the failover took " + took + ".";
+        stage.expectNoLoss(REPLICA);
+        return "node-5 was " + Stage.count(keysBehind, "write") + " behind, and the failover took " + took + ".";
     }
 
     @Override

@@ -16,6 +16,7 @@ final class ReplicaMigrationStory implements Story {
     private static final int POLL_SECONDS = 3;
 
     private final List<String> crashed = new ArrayList<>();
+    private final List<String> spares = new ArrayList<>();
     private String migrant = "";
 
     @Override
@@ -34,21 +35,30 @@ final class ReplicaMigrationStory implements Story {
     }
 
     private String fill(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
-        stage.await("replicated");
-        stage.advance(1);
+        Stage.Writes writes = stage.fill(CLIENT, MASTER);
+        stage.expect(runningReplicas(stage).size() == 2, "node-2 to have two replicas");
         return writes + "; " + replicas(stage);
     }
 
     private String crashReplicas(Stage stage) {
         runningReplicas(stage).forEach(replica -> crashed.add(replica.name()));
+        if (crashed.isEmpty()) {
+            throw new IllegalStateException("node-2 has no running replica, but this step needs one");
+        }
+        stage.expectMaster(MASTER);
+        stage.expect(crashed.size() == 2, "node-2 to have two replicas");
         crashed.forEach(stage::crash);
+        stage.deployment().nodes().stream()
+                .filter(node -> node.isRunning() && !node.isMaster())
+                .forEach(node -> spares.add(node.name()));
         stage.mark();
         return "Crashed: " + String.join(", ", crashed) + "; " + replicas(stage);
     }
 
     private String fail(Stage stage) {
+        crashed.forEach(stage::requireDown);
         crashed.forEach(replica -> stage.await("sees-failed", MASTER, replica));
+        stage.expect(runningReplicas(stage).isEmpty(), "node-2 to have no replica");
         return "node-2 marks " + String.join(" and ", crashed) + " as FAIL after " + stage.sinceMark() + "; "
                 + replicas(stage);
     }
@@ -61,7 +71,7 @@ final class ReplicaMigrationStory implements Story {
             stage.advance(POLL_SECONDS);
         }
         migrant = runningReplicas(stage).get(0).name();
-        stage.expect(!crashed.contains(migrant), "a replica of another master to migrate");
+        stage.expect(spares.contains(migrant), "a replica of another master to migrate");
         return "After " + stage.sinceMark() + ", " + stage.role(migrant) + ".";
     }
 
@@ -77,13 +87,15 @@ final class ReplicaMigrationStory implements Story {
     }
 
     private String elect(Stage stage) {
+        stage.requireDown(MASTER);
+        stage.expect(stage.masters().isEmpty(), "no election until this step");
         migrant = stage.await("master-changed", Map.of("key", Stage.TAG, "node", MASTER))
                 .path("master")
                 .asText();
-        stage.expect(!crashed.contains(migrant), "a migrated replica to be elected");
+        stage.expect(spares.contains(migrant), "a migrated replica to be elected");
         String elected = "After " + stage.sinceMark() + ", " + stage.role(migrant);
         stage.await("cluster-ok");
-        return elected + "; " + stage.writeAll(CLIENT, 10) + ".";
+        return elected + "; " + stage.writeTo(migrant, CLIENT, 10) + ".";
     }
 
     private static List<ClusterNode> runningReplicas(Stage stage) {
@@ -99,8 +111,8 @@ final class ReplicaMigrationStory implements Story {
 
     @Override
     public String outcome(Stage stage) {
-        return stage.expectNoLoss(migrant) + ". " + migrant + " replaced node-2 after " + (crashed.size() + 1)
-                + " nodes of its shard crashed.";
+        stage.expectNoLoss(migrant);
+        return migrant + " replaced node-2 after " + (crashed.size() + 1) + " nodes of its shard crashed.";
     }
 
     @Override

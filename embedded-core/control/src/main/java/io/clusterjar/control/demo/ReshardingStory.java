@@ -36,12 +36,13 @@ final class ReshardingStory implements Story {
     }
 
     private String fill(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        Stage.Writes writes = stage.writeTo(SOURCE, CLIENT, 10);
         stage.advance(1);
         return writes + "; " + owner(stage);
     }
 
     private String open(Stage stage) {
+        stage.expectMaster(SOURCE);
         migration = stage.call("POST", "/v1/reshard", Map.of("to", TARGET, "key", Stage.TAG, "holdAt", "opened"))
                 .path("fault")
                 .path("id")
@@ -51,7 +52,7 @@ final class ReshardingStory implements Story {
     }
 
     private String writeNewKeys(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 5);
+        Stage.Writes writes = stage.writeTo(TARGET, CLIENT, 5);
         asked = writes.asked();
         stage.expect(asked == writes.sent() && writes.moved() == 0, "one ASK per write during the migration");
         stage.advance(1);
@@ -59,7 +60,12 @@ final class ReshardingStory implements Story {
     }
 
     private String moveHalf(Stage stage) {
+        if (!stage.isActive(migration)) {
+            throw new IllegalStateException("The migration has ended, but this step needs it");
+        }
+        long before = stage.storedKeys(SOURCE);
         stage.call("POST", "/v1/faults/" + migration + "/advance", Map.of("step", "half-moved"));
+        stage.expect(stage.storedKeys(SOURCE) < before, "keys to leave node-2");
         return keys(stage) + "; " + read(stage, SOURCE, "ASK");
     }
 
@@ -75,14 +81,16 @@ final class ReshardingStory implements Story {
 
     private String finish(Stage stage) {
         stage.advance(1);
+        stage.expect(stage.isActive(migration), "the migration to last until this step");
         stage.heal(migration);
         stage.await("converged");
+        stage.expectMaster(TARGET);
         return keys(stage) + "; " + owner(stage);
     }
 
     private String writeAfterwards(Stage stage) {
         stage.advance(1);
-        Stage.Writes writes = stage.writeAll(CLIENT, 5);
+        Stage.Writes writes = stage.writeTo(TARGET, CLIENT, 5);
         moved = writes.moved();
         stage.expect(moved == 1 && writes.asked() == 0, "a single MOVED after the migration");
         return writes + " after " + Stage.count(moved, "MOVED redirect") + "; " + keys(stage) + ".";
@@ -98,8 +106,8 @@ final class ReshardingStory implements Story {
 
     @Override
     public String outcome(Stage stage) {
-        stage.expect(stage.node(TARGET).owns(SLOT), "node-1 to own the slot");
-        return stage.expectNoLoss(TARGET) + ", with " + asked + " ASK and " + moved + " MOVED; " + owner(stage);
+        stage.expectNoLoss(TARGET);
+        return "The script's writes followed " + asked + " ASK and " + moved + " MOVED; " + owner(stage);
     }
 
     @Override

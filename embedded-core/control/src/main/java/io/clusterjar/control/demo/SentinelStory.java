@@ -1,6 +1,5 @@
 package io.clusterjar.control.demo;
 
-import io.clusterjar.SentinelNode;
 import java.util.List;
 import java.util.Map;
 
@@ -9,6 +8,9 @@ final class SentinelStory implements Story {
     private static final String MASTER = "node-1";
     private static final String MASTER_NAME = "mymaster";
     private static final String CLIENT = "client-a";
+
+    /** down-after-milliseconds, less the second between two pings. */
+    private static final long MIN_DETECTION_MS = 29_000;
 
     private String promoted = "";
     private String took = "";
@@ -32,29 +34,34 @@ final class SentinelStory implements Story {
     }
 
     private String fill(Stage stage) {
-        Stage.Writes writes = stage.writeAll(CLIENT, 10);
-        stage.await("replicated");
-        stage.advance(1);
-        return writes + "; " + stage.keys("node-2") + ", " + stage.keys("node-3") + ".";
+        return stage.fill(CLIENT, MASTER, "node-2", "node-3")
+                + "; " + stage.keys("node-2") + ", " + stage.keys("node-3") + ".";
     }
 
     private String crash(Stage stage) {
+        stage.expectMaster(MASTER);
         stage.crash(MASTER);
         stage.mark();
         return stage.role(MASTER) + "; " + stage.role("node-2") + ".";
     }
 
     private String waitInVain(Stage stage) {
+        stage.requireDown(MASTER);
         stage.advance(20);
-        stage.expect(!stage.node("node-2").isMaster() && !stage.node("node-3").isMaster(), "no failover within 20s");
+        stage.expectSinceMark(20);
+        stage.expect(stage.masters().isEmpty(), "no failover within 20s");
+        stage.expect(countNaming(stage, MASTER) > 0, "the sentinels to name node-1");
         return sentinelsNaming(stage, MASTER) + ".";
     }
 
     private String promote(Stage stage) {
+        stage.requireDown(MASTER);
+        stage.expect(stage.masters().isEmpty(), "no promotion until this step");
         promoted = stage.await("master-changed", Map.of("masterName", MASTER_NAME, "node", MASTER))
                 .path("master")
                 .asText();
         took = stage.sinceMark();
+        stage.expect(stage.sinceMarkMs() >= MIN_DETECTION_MS, "the promotion to wait for down-after-milliseconds");
         return "After " + took + ", " + stage.role(promoted) + "; " + sentinelsNaming(stage, promoted) + ".";
     }
 
@@ -67,10 +74,11 @@ final class SentinelStory implements Story {
     }
 
     private String write(Stage stage) {
-        return stage.writeAll(CLIENT, 10) + "; " + stage.keys(promoted) + ".";
+        return stage.writeTo(promoted, CLIENT, 10) + "; " + stage.keys(promoted) + ".";
     }
 
     private String rejoin(Stage stage) {
+        stage.expect(!stage.node(MASTER).isRunning(), "node-1 to be down until this step");
         stage.restart(MASTER);
         stage.mark();
         stage.await("replica-of", MASTER, promoted);
@@ -78,19 +86,23 @@ final class SentinelStory implements Story {
     }
 
     private static String sentinelsNaming(Stage stage, String node) {
-        List<SentinelNode> sentinels = stage.topology().sentinels();
+        return countNaming(stage, node) + " of " + stage.topology().sentinels().size() + " sentinels name " + node
+                + " as the master";
+    }
+
+    private static long countNaming(Stage stage, String node) {
         List<String> address = List.of(
                 stage.node(node).host(), Integer.toString(stage.node(node).port()));
-        long count = sentinels.stream()
+        return stage.topology().sentinels().stream()
                 .filter(sentinel -> sentinel.isRunning()
                         && address.equals(sentinel.execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER_NAME)))
                 .count();
-        return count + " of " + sentinels.size() + " sentinels name " + node + " as the master";
     }
 
     @Override
     public String outcome(Stage stage) {
-        return stage.expectNoLoss(promoted) + ". " + promoted + " replaced node-1 " + took + " after the crash.";
+        stage.expectNoLoss(promoted);
+        return promoted + " replaced node-1 " + took + " after the crash.";
     }
 
     @Override

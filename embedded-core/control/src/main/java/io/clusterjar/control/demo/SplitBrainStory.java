@@ -17,8 +17,8 @@ final class SplitBrainStory implements Story {
 
     private final boolean minReplicas;
     private long partition;
+    private boolean masterAtHeal;
     private int acknowledgedInIsolation;
-    private int refusedEarly;
 
     SplitBrainStory(boolean minReplicas) {
         this.minReplicas = minReplicas;
@@ -40,12 +40,12 @@ final class SplitBrainStory implements Story {
                         minReplicas
                                 ? "5s later, node-5 still counts as a good replica, so node-2 acknowledges writes that it cannot replicate."
                                 : "5s later, node-2 is still a master and acknowledges writes that it cannot replicate.",
-                        stage -> writeInIsolation(stage, 5, true)),
+                        stage -> writeInIsolation(stage, 5, 5, true)),
                 new Step(
                         minReplicas
                                 ? "After 13s, node-5 has been silent for longer than the maximum lag, so node-2 refuses writes."
                                 : "After 13s, node-2 still accepts writes, because the node timeout of 15s has not passed.",
-                        stage -> writeInIsolation(stage, 8, !minReplicas)),
+                        stage -> writeInIsolation(stage, 8, 13, !minReplicas)),
                 new Step(
                         "When a ping stays unanswered for the node timeout, the sender suspects node-2 (PFAIL).",
                         this::suspect),
@@ -68,7 +68,9 @@ final class SplitBrainStory implements Story {
     private String configure(Stage stage) {
         List<String> replies = new ArrayList<>();
         for (String node : List.of(MASTER, REPLICA)) {
-            replies.add(node + " replies " + stage.command(node, "CONFIG", "SET", "min-replicas-to-write", "1"));
+            String reply = stage.command(node, "CONFIG", "SET", "min-replicas-to-write", "1");
+            stage.expect(reply.equals("OK"), node + " to reply OK");
+            replies.add(node + " replies " + reply);
         }
         return "CONFIG SET min-replicas-to-write 1: " + String.join(", ", replies) + ".";
     }
@@ -77,32 +79,29 @@ final class SplitBrainStory implements Story {
         stage.placeClient(MINORITY_CLIENT, MASTER);
         stage.placeClient(MAJORITY_CLIENT, "node-1");
         stage.advance(1);
-        Stage.Writes writes = stage.writeAll(MINORITY_CLIENT, BATCH);
-        stage.await("replicated");
-        stage.advance(1);
-        return writes + "; " + stage.keys(REPLICA) + ".";
+        return stage.fill(MINORITY_CLIENT, MASTER, REPLICA) + "; " + stage.keys(REPLICA) + ".";
     }
 
     private String isolate(Stage stage) {
         partition = stage.inject(Map.of("kind", "isolate", "a", List.of(MASTER, MINORITY_CLIENT)));
         stage.mark();
-        return stage.role(MASTER) + " and reports " + clusterState(stage.node(MASTER)) + ".";
+        stage.expectMaster(MASTER);
+        return stage.role(MASTER) + clusterState(stage.node(MASTER)) + ".";
     }
 
-    private String writeInIsolation(Stage stage, int afterSeconds, boolean accepted) {
-        stage.advance(afterSeconds);
-        Stage.Writes writes = stage.write(MINORITY_CLIENT, BATCH);
+    private String writeInIsolation(Stage stage, int advanceSeconds, int isolatedSeconds, boolean accepted) {
+        stage.advance(advanceSeconds);
+        stage.expect(stage.isActive(partition), "node-2 to be isolated");
+        stage.expectSinceMark(isolatedSeconds);
+        Stage.Writes writes =
+                accepted ? stage.writeTo(MASTER, MINORITY_CLIENT, BATCH) : stage.write(MINORITY_CLIENT, BATCH);
         acknowledgedInIsolation += writes.acknowledged();
-        if (accepted) {
-            stage.expect(writes.allAcknowledged(), "the isolated node-2 to accept writes");
-        } else {
-            refusedEarly = BATCH - writes.acknowledged();
-            stage.expect(writes.allRefusedWith("NOREPLICAS"), "node-2 to reply NOREPLICAS");
-        }
+        stage.expect(accepted || writes.allRefusedWith("NOREPLICAS"), "node-2 to reply NOREPLICAS");
         return writes + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
     }
 
     private String suspect(Stage stage) {
+        stage.require(partition);
         stage.await("suspected", MASTER);
         ClusterNode master = stage.node(MASTER);
         return "Suspected by " + stage.nodesThat(node -> node.suspects(master)) + ", " + stage.sinceMark()
@@ -110,13 +109,14 @@ final class SplitBrainStory implements Story {
     }
 
     private String fail(Stage stage) {
+        stage.require(partition);
         stage.await("sees-failed", REPLICA, MASTER);
         return "Marked as FAIL by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
                 + stage.sinceMark() + ".";
     }
 
     private String elect(Stage stage) {
-        stage.await("master", REPLICA);
+        stage.awaitElection(REPLICA);
         int slot = EmbeddedCluster.slotOf(Stage.TAG);
         stage.expect(stage.node(MASTER).owns(slot) && stage.node(REPLICA).owns(slot), "two masters for one slot");
         return "After " + stage.sinceMark() + ", " + claim(stage, MASTER) + ", and " + claim(stage, REPLICA) + ".";
@@ -130,29 +130,39 @@ final class SplitBrainStory implements Story {
     }
 
     private String writeOnBothSides(Stage stage) {
+        stage.require(partition);
         stage.advance(2);
         stage.await("cluster-down", MASTER);
         stage.await("node-cluster-ok", REPLICA);
         Stage.Writes minority = stage.write(MINORITY_CLIENT, BATCH);
-        Stage.Writes majority = stage.write(MAJORITY_CLIENT, BATCH);
+        Stage.Writes majority =
+                minReplicas ? stage.write(MAJORITY_CLIENT, BATCH) : stage.writeTo(REPLICA, MAJORITY_CLIENT, BATCH);
         acknowledgedInIsolation += minority.acknowledged();
         stage.expect(minority.allRefusedWith("CLUSTERDOWN"), "node-2 to reply CLUSTERDOWN");
-        if (minReplicas) {
-            stage.expect(majority.allRefusedWith("NOREPLICAS"), "node-5 to reply NOREPLICAS");
-        } else {
-            stage.expect(majority.allAcknowledged(), "node-5 to accept writes");
-        }
+        stage.expect(!minReplicas || majority.allRefusedWith("NOREPLICAS"), "node-5 to reply NOREPLICAS");
         return "client-a: " + minority + "; client-b: " + majority + ".";
     }
 
     private String heal(Stage stage) {
-        String before = stage.keys(MASTER) + ", of which " + acknowledgedInIsolation + " were written in isolation.";
         stage.advance(2);
+        stage.expect(stage.isActive(partition), "the partition to last until this step");
+        int held = lostOnMaster(stage).size();
+        masterAtHeal = stage.masters().contains(stage.node(MASTER));
+        stage.expect(
+                masterAtHeal && held > 0 && stage.storedKeys(MASTER) >= held,
+                "node-2 to hold writes that node-5 lacks");
         stage.heal(partition);
-        return before;
+        return "node-5 lacks " + Stage.count(held, "write") + " that node-2 acknowledged.";
+    }
+
+    private static List<LostWrite> lostOnMaster(Stage stage) {
+        return stage.lostWrites().stream()
+                .filter(write -> write.node().equals(MASTER))
+                .toList();
     }
 
     private String rejoin(Stage stage) {
+        stage.expect(masterAtHeal, "node-2 to be a master until the previous step");
         stage.await("replica-of", MASTER, REPLICA);
         stage.await("converged");
         stage.advance(2);
@@ -160,25 +170,21 @@ final class SplitBrainStory implements Story {
     }
 
     private static String clusterState(ClusterNode node) {
-        return node.isClusterOk() ? "cluster_state:ok" : "cluster_state:fail";
+        return node.isRunning() ? " and reports cluster_state:" + (node.isClusterOk() ? "ok" : "fail") : "";
     }
 
     @Override
     public String outcome(Stage stage) {
-        List<LostWrite> lost = stage.lostWrites();
+        int lost = stage.lostWrites().size();
         stage.expect(
-                lost.size() == acknowledgedInIsolation
-                        && lost.stream().allMatch(write -> write.node().equals(MASTER)),
-                "exactly the writes to the isolated node-2 to be lost");
+                lost == acknowledgedInIsolation && lost == lostOnMaster(stage).size(),
+                "only its own writes to the isolated node-2 to be lost");
+        stage.expectMaster(REPLICA);
         stage.expect(
-                stage.node(REPLICA).keyCount() == stage.acknowledged() - acknowledgedInIsolation,
-                "node-5 to have all other writes and nothing else");
-        return lost.size() + " acknowledged writes lost. node-2 acknowledged "
-                + Stage.count(acknowledgedInIsolation, "write")
-                + " while it was isolated"
-                + (minReplicas
-                        ? ", and refused " + Stage.count(refusedEarly, "write") + " before the node timeout."
-                        : ".");
+                stage.storedKeys(REPLICA) >= stage.acknowledged() - acknowledgedInIsolation,
+                "node-5 to have all other writes");
+        return "node-2 acknowledged all " + lost + " while it was isolated"
+                + (minReplicas ? ", and began to refuse writes before the node timeout." : ".");
     }
 
     @Override

@@ -2,16 +2,22 @@ package io.clusterjar.control.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.LostWrite;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.LostWrites;
+import io.clusterjar.NodeState;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.WriteCounts;
+import io.clusterjar.control.action.Advance;
+import io.clusterjar.control.client.Writers;
 import io.clusterjar.control.http.Router;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.TopologyStrategy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,13 +36,16 @@ final class Stage {
     /** The hash tag of the keys that the stories write. In a cluster of three masters, node-2 owns its slot. */
     static final String TAG = "user";
 
+    /** Long enough for a failover with the default timeouts, also under Sentinel. */
+    private static final Duration SETTLE_LIMIT = Duration.ofMinutes(1);
+
     private final Router router;
     private final Session session;
     private final List<Action> stepActions = new ArrayList<>();
     private final Set<Long> ownActionIds = new HashSet<>();
     private final List<String> unmet = new ArrayList<>();
-    private final Map<Long, String> openFaults = new LinkedHashMap<>();
-    private final Map<String, Long> crashes = new HashMap<>();
+    private final Map<Long, String> faults = new HashMap<>();
+    private @Nullable Long generation;
     private int acknowledged;
     private long markMs;
 
@@ -71,7 +80,44 @@ final class Stage {
         session.actions().after(id - 1).stream()
                 .filter(action -> action.id() == id)
                 .forEach(stepActions::add);
+        Writers.of(session).catchUp(); // or a write of the viewer's writer could follow the step's observations
         return response;
+    }
+
+    /** Freezes the clock if the viewer has let it run. Throws after a reset, which has undone the earlier steps. */
+    void beginStep() {
+        if (!deployment().clock().isFrozen()) {
+            freeze();
+        }
+        if (generation != null && generation != session.generation()) {
+            throw new IllegalStateException("The deployment has been reset, which has undone the earlier steps");
+        }
+        generation = session.generation();
+    }
+
+    /** Stops the viewer's writers, so that the counts of the verdict are final. */
+    void stopWriters() {
+        for (JsonNode client : router.call(session, "GET", "/v1/clients", null).path("clients")) {
+            if (client.path("writing").asBoolean()) {
+                call("DELETE", "/v1/clients/" + client.path("name").asText() + "/writer", null);
+            }
+        }
+    }
+
+    /** Advances the clock until the nodes have converged, so that a pending failover is part of the verdict. */
+    void settle() {
+        if (!deployment().isConverged()) {
+            Instant start = deployment().clock().now();
+            deployment().clock().advanceUntil(deployment()::isConverged, SETTLE_LIMIT);
+            recordAdvance(Duration.between(start, deployment().clock().now()));
+        }
+    }
+
+    /** Logs time that has passed without a route, because the exported test needs it too. */
+    void recordAdvance(Duration passed) {
+        Action action = session.actions().add(new Advance(passed));
+        ownActionIds.add(action.id());
+        stepActions.add(action);
     }
 
     void freeze() {
@@ -95,16 +141,7 @@ final class Stage {
     }
 
     JsonNode await(String condition, Map<String, Object> fields) {
-        // Without its fault, a condition never holds, so the step fails without advancing the clock.
-        openFaults.forEach((id, description) -> {
-            if (!isActive(id)) {
-                throw new IllegalStateException(
-                        "The fault \"" + description + "\" has been healed, but this step needs it");
-            }
-        });
-        if (otherActions() > 0) {
-            new BoundedWait(this, fields).advanceUntil(condition);
-        }
+        new BoundedWait(this, fields).advanceUntil(condition);
         Map<String, Object> body = new HashMap<>(fields);
         body.put("condition", condition);
         body.put("fastForward", true);
@@ -115,22 +152,20 @@ final class Stage {
     long inject(Map<String, Object> fault) {
         JsonNode injected = call("POST", "/v1/faults", fault);
         long id = injected.path("fault").path("id").asLong();
-        openFaults.put(id, injected.path("action").path("description").asText());
+        faults.put(id, injected.path("fault").path("description").asText());
         return id;
     }
 
     void crash(String node) {
-        crashes.put(node, inject(Map.of("kind", "crash", "node", node)));
+        inject(Map.of("kind", "crash", "node", node));
     }
 
     void restart(String node) {
-        openFaults.remove(crashes.remove(node));
         call("POST", "/v1/nodes/" + node + "/restart", Map.of());
     }
 
     /** Heals a fault, unless the viewer has already done so. */
     void heal(long fault) {
-        openFaults.remove(fault);
         if (isActive(fault)) {
             call("DELETE", "/v1/faults/" + fault, null);
         }
@@ -156,11 +191,31 @@ final class Stage {
                 reply.path("lastError").asText(""));
     }
 
-    /** Writes like {@link #write}, and expects every write to be acknowledged. */
-    Writes writeAll(String client, int count) {
+    /** Writes like {@link #write}, and expects {@code node} to acknowledge and store every write. */
+    Writes writeTo(String node, String client, int count) {
+        long before = storedKeys(node);
         Writes writes = write(client, count);
-        expect(writes.allAcknowledged(), "the writes of " + client + " to be acknowledged");
+        expect(
+                writes.allAcknowledged() && node(node).isMaster() && storedKeys(node) >= before + count,
+                node + " to acknowledge " + count(count, "new key"));
         return writes;
+    }
+
+    /** Writes ten keys to a master, and waits until its replicas have them. */
+    Writes fill(String client, String master, String... replicas) {
+        Writes writes = writeTo(master, client, 10);
+        await("replicated");
+        advance(1);
+        for (String replica : replicas) {
+            expectReplica(replica, master);
+        }
+        return writes;
+    }
+
+    /** Waits until a replica is promoted, and expects that this has not happened before. */
+    void awaitElection(String replica) {
+        expect(!node(replica).isMaster(), replica + " to be a replica until this step");
+        await("master", replica);
     }
 
     /** Sends a command to a node, and returns the reply as redis-cli prints it. */
@@ -173,7 +228,7 @@ final class Stage {
 
     // ---- observations
 
-    private boolean isActive(long fault) {
+    boolean isActive(long fault) {
         return deployment().activeFaults().stream().anyMatch(active -> active.id() == fault);
     }
 
@@ -194,8 +249,29 @@ final class Stage {
         return acknowledged;
     }
 
-    List<LostWrite> lostWrites() {
+    /** Returns the number of writes that the nodes have acknowledged to any client. */
+    long acknowledgedByNodes() {
+        return deployment().writeCounts().stream()
+                .mapToLong(WriteCounts::acknowledged)
+                .sum();
+    }
+
+    LostWrites lostWrites() {
         return deployment().lostWrites();
+    }
+
+    /** Returns the number of keys of a node, or 0 unless it is running. */
+    long storedKeys(String name) {
+        return node(name).isRunning() ? node(name).keyCount() : 0;
+    }
+
+    /** Returns the running nodes that claim to be the master of {@link #TAG}. */
+    List<ClusterNode> masters() {
+        return deployment().nodes().stream()
+                .filter(node -> node.isRunning()
+                        && node.isMaster()
+                        && (!topology().hasSlots() || node.owns(EmbeddedCluster.slotOf(TAG))))
+                .toList();
     }
 
     /** Returns a phrase such as {@code node-5 is a replica of node-2}. */
@@ -234,33 +310,71 @@ final class Stage {
         markMs = session.timeMs();
     }
 
+    long sinceMarkMs() {
+        return session.timeMs() - markMs;
+    }
+
     String sinceMark() {
-        return String.format(Locale.ROOT, "%.1fs", (session.timeMs() - markMs) / 1000.0);
+        return String.format(Locale.ROOT, "%.1fs", sinceMarkMs() / 1000.0);
+    }
+
+    /** Expects the time since the mark that a step's text states, give or take a second. */
+    void expectSinceMark(int seconds) {
+        expect(
+                Math.abs(sinceMarkMs() - seconds * 1000L) < 1000,
+                seconds + "s to have passed, not " + sinceMark());
     }
 
     static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    // ---- the verdict
+    // ---- expectations
 
-    /** Makes the verdict unexpected unless {@code holds}. The expectation completes "the script expected ...". */
+    /** Fails the step if the viewer has healed a fault, without which its wait cannot end. */
+    void require(long fault) {
+        if (!isActive(fault)) {
+            throw new IllegalStateException(
+                    "The fault \"" + faults.get(fault) + "\" has been healed, but this step needs it");
+        }
+    }
+
+    /** Fails the step if the viewer has restarted a crashed node. */
+    void requireDown(String name) {
+        if (node(name).state() != NodeState.DOWN) {
+            throw new IllegalStateException("The crash of " + name + " has been healed, but this step needs it");
+        }
+    }
+
+    /** Marks the step or the verdict as unexpected unless {@code holds}. The expectation completes "expected ...". */
     void expect(boolean holds, String expectation) {
         if (!holds && !unmet.contains(expectation)) {
             unmet.add(expectation);
         }
     }
 
-    /** Expects that no write was lost and that {@code master} has every key. Returns the observed numbers. */
-    String expectNoLoss(String master) {
-        int lost = lostWrites().size();
-        expect(lost == 0, "no lost write");
-        expect(node(master).isMaster() && node(master).keyCount() == acknowledged, master + " to serve every key");
-        return lost + " of " + acknowledged + " acknowledged writes lost";
+    void expectMaster(String name) {
+        expect(masters().contains(node(name)), name + " to be the master");
     }
 
-    List<String> unmetExpectations() {
-        return List.copyOf(unmet);
+    void expectReplica(String name, String master) {
+        expect(
+                node(name).isRunning() && node(master).isRunning() && node(name).isLinkedTo(node(master)),
+                name + " to be a connected replica of " + master);
+    }
+
+    /** Expects that no write was lost and that {@code master} has the keys of the story. */
+    void expectNoLoss(String master) {
+        expect(lostWrites().isEmpty(), "no lost write");
+        expectMaster(master);
+        expect(storedKeys(master) >= acknowledged, master + " to have every key");
+    }
+
+    /** Returns the unmet expectations since the last call. */
+    List<String> takeUnmetExpectations() {
+        List<String> taken = List.copyOf(unmet);
+        unmet.clear();
+        return taken;
     }
 
     /** Returns the actions since the last call. */

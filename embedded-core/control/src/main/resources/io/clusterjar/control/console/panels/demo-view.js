@@ -2,7 +2,8 @@
 import { h, keepNames, setAttributes, setText } from '../dom.js';
 
 /** @typedef {{name: string, title: string, summary: string, steps: number}} DemoSummary */
-/** @typedef {{text: string, done: boolean, result: string | null}} DemoStep */
+/** @typedef {'as-scripted' | 'differed' | 'failed' | 'skipped'} StepOutcome */
+/** @typedef {{text: string, done: boolean, outcome: StepOutcome | null, result: string | null}} DemoStep */
 
 /**
  * @typedef {object} Demo The response of GET /v1/demo.
@@ -107,17 +108,23 @@ export class DemoView {
     this.#select.value = demo.name;
     this.#showSummary();
     setText(this.#title, demo.title);
+    const current = demo.verdict ? -1 : demo.completed;
     const rows = demo.steps.map((step, index) => h('li',
-      { class: step.done ? 'done' : null, 'aria-current': index === demo.completed ? 'step' : null },
+      {
+        class: step.done ? 'done' : null,
+        'data-outcome': step.outcome,
+        'aria-current': index === current ? 'step' : null,
+      },
+      step.outcome === 'skipped' && h('b', { class: 'visually-hidden' }, 'Skipped: '),
       h('span', {}, ...keepNames(step.text)), step.result && h('strong', {}, ...keepNames(step.result))));
     this.#steps.replaceChildren(...rows);
     this.#verdict.replaceChildren(h('b', {}, demo.verdict?.asExpected ? 'Verdict: ' : 'Unexpected result: '),
       ...keepNames(demo.verdict?.text ?? ''));
     setAttributes(this.#verdict, { 'data-as-expected': demo.verdict && String(demo.verdict.asExpected) });
-    const [last, next] = [demo.steps[demo.completed - 1], demo.steps[demo.completed]];
+    const [last, next] = [demo.steps[demo.completed - 1], demo.steps[current]];
     setText(this.#announcement, [last?.result, demo.verdict?.text, next && `Next: ${next.text}`].join(' '));
     // Keeps the latest result and the next step in view, with as many earlier steps as fit.
-    const row = rows[Math.min(demo.completed, rows.length - 1)];
+    const row = rows[current] ?? rows[demo.completed - 1];
     const neededTop = row ? row.offsetTop + row.offsetHeight - this.#body.clientHeight : 0;
     this.#body.scrollTop = rows.find(candidate => candidate.offsetTop >= neededTop)?.offsetTop ?? neededTop;
   }
