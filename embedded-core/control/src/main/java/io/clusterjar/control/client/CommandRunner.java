@@ -114,8 +114,11 @@ final class CommandRunner implements SessionState {
                                     : " is down; restart it first"));
         }
         ClientView view = viewFor(node);
-        ClusterTimeout timeout = new ClusterTimeout(deployment, REAL_TIME_LIMIT);
+        ClusterTimeout timeout = new ClusterTimeout(deployment, REAL_TIME_LIMIT, null);
         try (SocketConnection connection = ViewTransport.connect(node, view, MAX_REPLY_BYTES, timeout)) {
+            if (view == null && !(node instanceof ProxyNode)) {
+                connection.call("CLIENT", "SETNAME", WriterActivity.COMMAND_VIEW); // a refusal only loses the name
+            }
             Result result = exchange(route, connection, timeout, args, field);
             return view == null ? result : withOwnPorts(result, view);
         } catch (IOException e) {

@@ -5,11 +5,13 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.export.WriteRun;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one write per interval of cluster time, on a thread of its own. Missed writes are skipped. Thread-safe. */
+/**
+ * Sends one write per interval of cluster time, on a thread of its own. A write stays pending while the clock is frozen,
+ * and the writes that become due meanwhile are skipped. Thread-safe.
+ */
 final class ContinuousWriter {
     /** The real time between two looks at the clock. It caps the thread at 100 writes per second. */
     private static final Duration POLL = Duration.ofMillis(10);
@@ -24,7 +26,7 @@ final class ContinuousWriter {
     private final ClusterClock clock;
     private final Consumer<WriteRun> listener;
     private final Thread thread;
-    private volatile boolean stopped;
+    private final Pacer pacer = new Pacer();
     private Instant due;
     private Instant shownAt = Instant.EPOCH;
     private @Nullable WriteRun previous;
@@ -36,7 +38,7 @@ final class ContinuousWriter {
             Duration interval,
             RedisDeployment deployment,
             Consumer<WriteRun> listener) {
-        this.writer = writer;
+        this.writer = writer.pacedBy(pacer);
         this.target = target;
         this.interval = interval;
         this.deployment = deployment;
@@ -56,28 +58,35 @@ final class ContinuousWriter {
     }
 
     boolean isRunning() {
-        return thread.isAlive() && !stopped;
+        return thread.isAlive() && !pacer.isStopped();
     }
 
     private void run() {
         try {
-            while (!stopped && !deployment.isClosed()) {
+            while (!pacer.isStopped() && !deployment.isClosed()) {
+                long step = pacer.step();
                 writeIfDue();
-                LockSupport.parkNanos(POLL.toNanos());
+                pacer.confirm(step);
+                pacer.awaitStep(POLL);
             }
         } catch (IllegalStateException e) {
             if (!deployment.isClosed()) {
                 throw e;
             }
-        }
-        if (deployment.isClosed()) {
+        } finally {
+            pacer.stop();
             writer.close();
         }
     }
 
-    synchronized void writeIfDue() {
+    /** Returns once the write that is due has ended, or needs more cluster time. */
+    void catchUp() {
+        pacer.awaitWriter();
+    }
+
+    private void writeIfDue() {
         Instant now = clock.now();
-        if (stopped || now.isBefore(due)) {
+        if (now.isBefore(due)) {
             return;
         }
         due = now.isBefore(due.plus(interval)) ? due.plus(interval) : now.plus(interval);
@@ -92,8 +101,7 @@ final class ContinuousWriter {
 
     /** Prevents further writes, without waiting for the current one. */
     void requestStop() {
-        stopped = true;
-        LockSupport.unpark(thread);
+        pacer.stop();
     }
 
     /** Waits for the current write, which has a timeout, and for the end of the thread. */

@@ -22,9 +22,11 @@ final class ViewTransport extends SocketTransport<ServerNode> {
     private static final Duration REAL_TIME_LIMIT = Duration.ofSeconds(30);
 
     private final ClientView view;
+    private final @Nullable Pacer pacer;
 
-    ViewTransport(ClientView view) {
+    ViewTransport(ClientView view, @Nullable Pacer pacer) {
         this.view = view;
+        this.pacer = pacer;
     }
 
     /**
@@ -63,7 +65,7 @@ final class ViewTransport extends SocketTransport<ServerNode> {
 
     @Override
     protected SocketConnection connect(ServerNode node) throws IOException {
-        return connect(node, view, MAX_REPLY_BYTES, new ClusterTimeout(view.deployment(), REAL_TIME_LIMIT));
+        return connect(node, view, MAX_REPLY_BYTES, new ClusterTimeout(view.deployment(), REAL_TIME_LIMIT, pacer));
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class Writer {
     private final ViewTransport transport;
     private final RoutingClient<ServerNode> client;
     private final List<Redirect> redirects = new ArrayList<>();
+    private final AtomicInteger lastNumber;
     private volatile boolean closed;
     private @Nullable ClusterNode placedWith;
     private @Nullable WriteTarget defaultTarget;
@@ -72,10 +74,20 @@ final class Writer {
     private @Nullable String abandoned;
 
     Writer(ClientView view) {
+        this(view, new AtomicInteger(), null);
+    }
+
+    private Writer(ClientView view, AtomicInteger lastNumber, @Nullable Pacer pacer) {
         this.view = view;
+        this.lastNumber = lastNumber;
         this.topology = TopologyStrategy.of(view.deployment());
-        this.transport = new ViewTransport(view);
+        this.transport = new ViewTransport(view, pacer);
         this.client = new RoutingClient<>(POLICY, transport);
+    }
+
+    /** Returns a writer with the same key numbers and its own connections, whose pending write blocks no batch. */
+    Writer pacedBy(Pacer pacer) {
+        return new Writer(view, lastNumber, pacer);
     }
 
     /** Returns the target for a key. The default target changes only when the view is placed with another node. */
@@ -106,7 +118,7 @@ final class Writer {
                 } else if (abandoned == null && System.nanoTime() - startNs > MAX_BATCH_TIME.toNanos()) {
                     abandoned = "the batch took more than " + MAX_BATCH_TIME.toSeconds() + "s";
                 }
-                number = number % MAX_KEYS + 1;
+                number = lastNumber.updateAndGet(last -> last % MAX_KEYS + 1);
                 append(runs, abandoned != null ? result(next, Outcome.UNKNOWN, null, abandoned) : writeOne(next));
             }
         } finally {

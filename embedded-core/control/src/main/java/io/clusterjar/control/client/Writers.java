@@ -91,7 +91,7 @@ public final class Writers implements SessionState {
             if (clock.advanceUntil(timedOut, late ? left : Collections.min(List.of(step, left)))) {
                 return false;
             }
-            running.forEach(ContinuousWriter::writeIfDue);
+            running.forEach(ContinuousWriter::catchUp);
         }
         return true;
     }
@@ -168,6 +168,7 @@ public final class Writers implements SessionState {
         if (writer != null) {
             writer.close();
         }
+        activity.setDeleted(view.name());
     }
 
     private synchronized Optional<ContinuousWriter> requestStop(String name) {

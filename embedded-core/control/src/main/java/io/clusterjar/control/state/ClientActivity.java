@@ -19,6 +19,9 @@ record ClientActivity(
         @JsonPropertyDescription("Whether it is a client view, which faults can target.")
         boolean view,
 
+        @JsonPropertyDescription("A view, a deleted view, the commands of this API, or a client that connects directly.")
+        Origin origin,
+
         @JsonPropertyDescription("The server on whose side of the network the view is.") @Nullable
         String placedWith,
 
@@ -35,6 +38,13 @@ record ClientActivity(
 
         @JsonPropertyDescription("Whether the built-in writer of this client is running.")
         boolean writing) {
+    enum Origin {
+        VIEW,
+        DELETED,
+        COMMANDS,
+        DIRECT
+    }
+
     /** Lists the views, oldest first, and then the other clients. Called at a safepoint. */
     static List<ClientActivity> listOf(RedisDeployment deployment, LossCounts losses, WriterActivity writers) {
         Map<String, WriteCounts> writes = new LinkedHashMap<>();
@@ -47,15 +57,25 @@ record ClientActivity(
         List<ClientActivity> clients = new ArrayList<>();
         for (ClientView view : deployment.clientViews()) {
             if (!view.name().equals(WriterActivity.COMMAND_VIEW)) {
-                clients.add(of(view.name(), view, writes.remove(view.name()), lost, writers));
+                clients.add(of(view.name(), Origin.VIEW, view, writes.remove(view.name()), lost, writers));
             }
         }
-        writes.forEach((name, counts) -> clients.add(of(name, null, counts, lost, writers)));
+        for (String name : writers.deleted()) {
+            boolean reused = clients.stream().anyMatch(client -> client.name.equals(name));
+            if (!reused && (writes.containsKey(name) || writers.unknown(name) > 0)) {
+                clients.add(of(name, Origin.DELETED, null, writes.remove(name), lost, writers));
+            }
+        }
+        writes.forEach((name, counts) -> {
+            Origin origin = name.equals(WriterActivity.COMMAND_VIEW) ? Origin.COMMANDS : Origin.DIRECT;
+            clients.add(of(name, origin, null, counts, lost, writers));
+        });
         return clients;
     }
 
     private static ClientActivity of(
             String name,
+            Origin origin,
             @Nullable ClientView view,
             @Nullable WriteCounts counts,
             Map<String, Long> lost,
@@ -63,6 +83,7 @@ record ClientActivity(
         return new ClientActivity(
                 name,
                 view != null,
+                origin,
                 view == null ? null : view.placedWith().map(ServerNode::name).orElse(null),
                 counts == null ? 0 : counts.acknowledged(),
                 counts == null ? 0 : counts.refused(),

@@ -4,15 +4,18 @@ import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** What the built-in writers know about their clients beyond what the nodes record. Cleared on reset. Thread-safe. */
 public final class WriterActivity implements SessionState {
-    /** The client view through which commands reach a node during network faults. It is not listed as a view. */
+    /** The client name of commands, and the view that they use during network faults. It is not listed as a view. */
     public static final String COMMAND_VIEW = "control-api";
 
     private final Set<String> writing = new HashSet<>();
+    private final Set<String> deleted = new LinkedHashSet<>();
     private final Map<String, Long> unknown = new HashMap<>();
 
     /** Creates the state of a session. The parameter makes this a factory for {@link Session#state}. */
@@ -32,6 +35,15 @@ public final class WriterActivity implements SessionState {
         unknown.merge(client, count, Long::sum);
     }
 
+    /** Records that a view was deleted. Its counts stay under its name. */
+    public synchronized void setDeleted(String client) {
+        deleted.add(client);
+    }
+
+    synchronized List<String> deleted() {
+        return List.copyOf(deleted);
+    }
+
     synchronized boolean isWriting(String client) {
         return writing.contains(client);
     }
@@ -43,6 +55,7 @@ public final class WriterActivity implements SessionState {
     @Override
     public synchronized void afterReset() {
         writing.clear();
+        deleted.clear();
         unknown.clear();
     }
 }

@@ -64,12 +64,12 @@ export function endpointsOf(state) {
  */
 export function clientsOnStage(state) {
   const views = state.clients.filter(client => client.view);
-  const direct = state.clients.filter(client => !client.view);
+  const direct = state.clients.filter(client => client.origin === 'direct');
   if (direct.length === 0 || views.some(view => view.name === DIRECT_CLIENTS)) return views;
   const sum = (/** @type {'acknowledged' | 'refused' | 'unknown' | 'lost'} */ field) =>
     direct.reduce((total, client) => total + client[field], 0);
   return [...views, {
-    name: DIRECT_CLIENTS, view: false, placedWith: null, writing: false,
+    name: DIRECT_CLIENTS, view: false, origin: 'direct', placedWith: null, writing: false,
     acknowledged: sum('acknowledged'), refused: sum('refused'), unknown: sum('unknown'), lost: sum('lost'),
   }];
 }

@@ -61,7 +61,8 @@
 /**
  * @typedef {object} Client
  * @property {string} name
- * @property {boolean} view false for a client that connects directly, which faults cannot target
+ * @property {boolean} view whether faults can target the client
+ * @property {'view' | 'deleted' | 'commands' | 'direct'} origin
  * @property {string | null} placedWith
  * @property {number} acknowledged
  * @property {number} refused

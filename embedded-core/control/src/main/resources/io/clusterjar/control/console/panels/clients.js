@@ -9,6 +9,7 @@ import { act, subscribe } from '../store.js';
 
 const MAX_LISTED_WRITES = 500;
 const MAX_FINDINGS = 3;
+const ORIGIN_LABELS = { view: '', deleted: 'deleted', commands: 'prompt', direct: '' };
 
 /** @param {HTMLElement} panel */
 export function mountClients(panel) {
@@ -19,6 +20,7 @@ export function mountClients(panel) {
   const body = h('tbody');
   const table = h('table', { id: 'clients', hidden: true }, h('thead', {}, h('tr', {},
     column('Name'), column('Acked', 'Acknowledged writes'), column('Refused', 'Writes that got an error reply'),
+    column('No reply', 'Writes that got no reply or could not be sent'),
     column('Lost', 'Acknowledged writes that the current master does not have'),
     h('th', { scope: 'col' }, h('span', { class: 'visually-hidden' }, 'Writer')))), body);
   const render = keyedList(body, (/** @type {Client} */ client) => client.name, clientRow);
@@ -48,14 +50,14 @@ function clientRow(first) {
   let writing = first.writing;
   const place = h('small');
   const name = h('th', { scope: 'row' }, first.name, place);
-  const cells = /** @type {const} */ (['acknowledged', 'refused', 'lost'])
+  const cells = /** @type {const} */ (['acknowledged', 'refused', 'unknown', 'lost'])
     .map(field => ({ field, cell: h('td', { class: field }) }));
   const toggle = actionButton('', () => setWriting(first.name, !writing), { class: 'small' });
   const element = h('tr', {}, name, ...cells.map(({ cell }) => cell), h('td', {}, toggle));
   const update = (/** @type {Client} */ client) => {
     writing = client.writing;
     toggle.hidden = !client.view;
-    setText(place, client.placedWith ?? '');
+    setText(place, client.placedWith ?? ORIGIN_LABELS[client.origin]);
     setAttributes(name, { title: client.placedWith ? `${client.name}, beside ${client.placedWith}` : client.name });
     for (const { field, cell } of cells) {
       setText(cell, formatCount(client[field]));
