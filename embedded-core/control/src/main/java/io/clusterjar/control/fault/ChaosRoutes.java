@@ -7,6 +7,7 @@ import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
+import io.clusterjar.control.action.ClockJump;
 import io.clusterjar.control.action.CommandLine;
 import io.clusterjar.control.http.Fields;
 import io.clusterjar.control.http.Route;
@@ -139,8 +140,10 @@ public final class ChaosRoutes {
     private static ActionResult stop(Session session) {
         ActiveFault plan = running(session).orElseThrow(() -> ApiException.conflict("No plan is running"));
         FaultCall call = new FaultCall(FaultCall.Method.HEAL, plan, Fault.class, null);
-        session.deployment().chaos().close();
-        return session.record(call);
+        try (ClockJump jump = new ClockJump(session)) {
+            session.deployment().chaos().close();
+            return new ActionResult(jump.record(call));
+        }
     }
 
     private static Optional<ActiveFault> running(Session session) {

@@ -13,6 +13,7 @@ import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.ServerNode;
 import io.clusterjar.control.action.ClockChange;
+import io.clusterjar.control.action.ClockJump;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
@@ -125,14 +126,22 @@ public final class FaultRoutes {
         FaultRequest request = new FaultRequest(session, body);
         Injection injection = request.resolve();
         FaultValue fault = injection.fault();
-        RedisDeployment deployment = fault.type().needsCluster()
-                ? session.cluster("The fault " + fault.type().name())
-                : session.deployment();
+        if (fault.type().needsCluster()) {
+            session.cluster("The fault " + fault.type().name());
+        }
         for (Endpoint node : injection.endpoints("node")) {
             if (fault.kind() == ActiveFault.Kind.CRASH && ((ServerNode) node).state() == NodeState.DOWN) {
                 throw ApiException.conflict(node.name() + " is already down");
             }
         }
+        try (ClockJump jump = new ClockJump(session)) {
+            return apply(session, request, injection, jump);
+        }
+    }
+
+    private static Injected apply(Session session, FaultRequest request, Injection injection, ClockJump jump) {
+        RedisDeployment deployment = session.deployment();
+        FaultValue fault = injection.fault();
         long lastId = deployment.activeFaults().stream()
                 .mapToLong(ActiveFault::id)
                 .max()
@@ -150,13 +159,15 @@ public final class FaultRoutes {
                         .filter(active -> active.id() > lastId && active.kind() == fault.kind())
                         .map(FaultView::of)
                         .toList(),
-                session.actions().add(new Injection(fault, injection.named(), view == null ? null : view.variable())));
+                jump.record(new Injection(fault, injection.named(), view == null ? null : view.variable())));
     }
 
     private static ActionResult healAll(Session session) {
         return TopologyLock.call(session, () -> {
-            session.deployment().healAllKeepingClock();
-            return session.record(new HealAll());
+            try (ClockJump jump = new ClockJump(session)) {
+                session.deployment().healAllKeepingClock();
+                return new ActionResult(jump.record(new HealAll()));
+            }
         });
     }
 
@@ -170,8 +181,10 @@ public final class FaultRoutes {
 
     private static ActionResult close(Session session, ActiveFault fault, FaultCall.Method method) {
         FaultCall call = new FaultCall(method, fault, Fault.class, null);
-        fault.close();
-        return session.record(call);
+        try (ClockJump jump = new ClockJump(session)) {
+            fault.close();
+            return new ActionResult(jump.record(call));
+        }
     }
 
     private static FaultResult advance(Request request, AdvanceMigration body) {

@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.action.ClockJump;
 import io.clusterjar.control.action.CommandLine;
 import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.http.Fields;
@@ -102,15 +103,17 @@ final class FailoverRoutes {
                 .orElseThrow(() ->
                         ApiException.conflict(replica.name() + " is not the replica of a node of this deployment"));
         ManualFailover failover = new ManualFailover(session, old, replica, mode);
-        ClusterNode promoted =
-                switch (session.topology().kind()) {
-                    case CLUSTER -> failover.inCluster();
-                    case SENTINEL -> failover.withSentinels((EmbeddedSentinel) deployment, selected == replica);
-                    case STANDALONE -> failover.standalone((EmbeddedRedis) deployment);
-                };
-        Failover done = new Failover(
-                selected, old, promoted, mode, session.topology().hasManagedFailover(), failover.statements());
-        return new FailoverResult(promoted.name(), session.actions().add(done));
+        try (ClockJump jump = new ClockJump(session)) {
+            ClusterNode promoted =
+                    switch (session.topology().kind()) {
+                        case CLUSTER -> failover.inCluster();
+                        case SENTINEL -> failover.withSentinels((EmbeddedSentinel) deployment, selected == replica);
+                        case STANDALONE -> failover.standalone((EmbeddedRedis) deployment);
+                    };
+            Failover done = new Failover(
+                    selected, old, promoted, mode, session.topology().hasManagedFailover(), failover.statements());
+            return new FailoverResult(promoted.name(), jump.record(done));
+        }
     }
 
     private static ClusterNode select(Session session, FailoverRequest body) {

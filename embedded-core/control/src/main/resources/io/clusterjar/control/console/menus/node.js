@@ -1,8 +1,10 @@
 // A node's menu: its details, process and network faults, failover, a writer and a command prompt.
+import { request } from '../api.js';
 import { actionButton, setAvailable } from '../controls.js';
 import { h, setText } from '../dom.js';
 import { formatBytes, listOf, plural } from '../format.js';
-import { act, currentState } from '../store.js';
+import { showNotice } from '../notice.js';
+import { act, currentState, refresh } from '../store.js';
 import { epochOf, reportersOf } from '../topology.js';
 import { clientPath, setWriting } from './client.js';
 import { openFaultMenu } from './fault.js';
@@ -25,7 +27,7 @@ export function openNodeMenu(name, card) {
   const restart = actionButton('Restart', () => act('POST', `${path}/restart`, {}));
   const isolate = actionButton('Isolate', () => inject({ kind: 'isolate', a: [name] }), { class: 'danger' });
   const slow = actionButton('Slow…', () => openLinkMenu(name, null, card), { title: 'Add latency to its links' });
-  const failover = actionButton('Fail over', () => act('POST', '/v1/failover', { node: name }));
+  const failover = actionButton('Fail over', () => failOver(name));
   const writer = actionButton('Add writer', () => startWriter(name), { title: 'Start a writer beside this node' });
   const other = actionButton('Other fault…', () => openFaultMenu(card, [name]), { class: 'wide' });
   const subtitle = h('span', { class: 'muted' });
@@ -74,6 +76,21 @@ function detailsOf(state, node) {
     ['Suspected by', listOf(reportersOf(state, 'suspects').get(node.name) ?? [])],
     ['Marked failed by', listOf(reportersOf(state, 'seesFailed').get(node.name) ?? [])],
   ].filter(([, value]) => value !== '');
+}
+
+/**
+ * Replaces a master. The button has no modes, so an error names the Redis command of a mode instead.
+ * @param {string} node
+ */
+async function failOver(node) {
+  try {
+    await request('POST', '/v1/failover', { node });
+  } catch (error) {
+    const cluster = currentState()?.kind === 'cluster';
+    showNotice((error instanceof Error ? error.message : String(error)).replace(/`mode=(\w+)`/g, (_, mode) =>
+      `${cluster ? `CLUSTER FAILOVER ${mode.toUpperCase()}` : 'REPLICAOF NO ONE'} at the replica's prompt`));
+  }
+  await refresh();
 }
 
 /**
