@@ -60,6 +60,11 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
                 .orElseGet(() -> deployment.node(0));
     }
 
+    /** Returns the index of the master of each data node of a new deployment. A master has its own index. */
+    public final List<Integer> initialShards() {
+        return deployment.launcher().layout().shards();
+    }
+
     /** Returns the master that the sentinels or the primary endpoint lead clients to, if any. */
     public Optional<Server> advertisedMaster() {
         return Optional.empty();

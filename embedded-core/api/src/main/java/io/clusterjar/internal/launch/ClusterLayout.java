@@ -6,6 +6,7 @@ import io.clusterjar.engine.cluster.MembershipChanges;
 import io.clusterjar.engine.node.RedisNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +93,11 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
                 .filter(managedNode -> managedNode.state() == ManagedNode.State.RUNNING)
                 .map(ManagedNode::redisNode)
                 .toList();
+    }
+
+    @Override
+    public List<Integer> shards() {
+        return IntStream.range(0, nodes()).mapToObj(index -> index % masters).toList();
     }
 
     @Override

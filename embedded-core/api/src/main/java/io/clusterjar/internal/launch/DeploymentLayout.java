@@ -50,6 +50,11 @@ public interface DeploymentLayout {
     /** Makes the remaining nodes forget a removed node. */
     default void leave(List<ManagedNode> remaining, ManagedNode removed) {}
 
+    /** Returns the index of the master that {@link #form} gives each data node. A master has its own index. */
+    default List<Integer> shards() {
+        return List.of(0);
+    }
+
     /** Returns a description that identifies this topology. */
     default String description() {
         return "";

@@ -150,6 +150,10 @@ public final class Launcher implements AutoCloseable {
         return runtime;
     }
 
+    public DeploymentLayout layout() {
+        return layout;
+    }
+
     /** Returns true if the nodes belong to an edge machine. */
     public boolean isProduction() {
         return spec.production();

@@ -11,6 +11,7 @@ import io.clusterjar.engine.util.IpLiterals;
 import io.clusterjar.internal.launch.DeploymentRecord.SavedRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The topology of masters with replicas, and of the sentinels that monitor them all. The nodes are ordered as follows:
@@ -49,6 +50,11 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
             }
         }
         return managedNodes;
+    }
+
+    @Override
+    public List<Integer> shards() {
+        return IntStream.range(0, nodes()).mapToObj(this::groupOf).toList();
     }
 
     @Override

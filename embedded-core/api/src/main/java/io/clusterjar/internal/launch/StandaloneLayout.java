@@ -17,6 +17,11 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
     private static final String KIND = "a standalone master";
 
     @Override
+    public List<Integer> shards() {
+        return IntStream.range(0, masters * (1 + replicas)).mapToObj(this::groupOf).toList();
+    }
+
+    @Override
     public String description() {
         return (masters == 1 ? KIND : masters + " standalone masters") + " with " + replicas
                 + (replicas == 1 ? " replica" : " replicas");

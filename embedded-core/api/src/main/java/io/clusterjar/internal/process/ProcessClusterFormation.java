@@ -17,6 +17,11 @@ import java.util.List;
  */
 public record ProcessClusterFormation(ClusterLayout shape, RandomSource random) implements DeploymentLayout {
     @Override
+    public List<Integer> shards() {
+        return shape.shards();
+    }
+
+    @Override
     public void form(List<ManagedNode> members) {
         List<ProcessNode> nodes =
                 members.stream().map(member -> (ProcessNode) member.instance()).toList();

@@ -91,7 +91,7 @@ record CommandAction(
     @Override
     public Set<Trait> traits() {
         if (!answered) {
-            return Set.of(Trait.PREDICTABLE);
+            return Set.of(Trait.PREDICTABLE, Trait.UNANSWERED);
         }
         return expectedError == null ? Set.of(Trait.RUNS_COMMANDS, Trait.REFUSABLE) : Set.of(Trait.RUNS_COMMANDS);
     }

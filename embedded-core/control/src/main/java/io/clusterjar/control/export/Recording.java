@@ -38,7 +38,7 @@ public final class Recording implements SessionState {
      *
      * @param setup statements for what the API had set up before the recording started
      */
-    record Contents(Shape shape, List<Code> setup, List<Entry> entries, boolean overflowed) {}
+    record Contents(Shape shape, StartState start, List<Code> setup, List<Entry> entries, boolean overflowed) {}
 
     private final Session session;
     private final List<Entry> entries = new ArrayList<>();
@@ -48,6 +48,7 @@ public final class Recording implements SessionState {
 
     private final List<Code> setup = new ArrayList<>();
     private @Nullable Shape shape;
+    private @Nullable StartState startState;
     private long lastActionId;
     private boolean overflowed;
 
@@ -66,6 +67,9 @@ public final class Recording implements SessionState {
             shape = Shape.of(session.topology());
         }
         Observed observed = new Observed(Snapshot.of(session));
+        if (startState == null) {
+            startState = new StartState(session.topology(), shape, observed.state());
+        }
         add(entries.size(), observed);
         return observed;
     }
@@ -139,8 +143,12 @@ public final class Recording implements SessionState {
     /** Returns the recording up to now. The current state is its last entry. */
     synchronized Contents contents() {
         Observed now = observe();
-        Contents contents =
-                new Contents(Objects.requireNonNull(shape), List.copyOf(setup), List.copyOf(entries), overflowed);
+        Contents contents = new Contents(
+                Objects.requireNonNull(shape),
+                Objects.requireNonNull(startState),
+                List.copyOf(setup),
+                List.copyOf(entries),
+                overflowed);
         if (!overflowed) {
             entries.remove(indexOf(now)); // a download is not part of the recording
         }
@@ -162,6 +170,7 @@ public final class Recording implements SessionState {
         openRuns.clear();
         setup.clear();
         shape = null;
+        startState = null;
         overflowed = false;
     }
 }

@@ -24,12 +24,15 @@ import java.util.stream.Stream;
  *
  * <p>The test freezes the clock, unless the session has delays, resharding, added or removed nodes, or a managed
  * failover. It has one {@code write(..)} call for each stretch of a continuous writer with the same node and outcome.
+ * It has a {@code fail(..)} call for each action that it cannot repeat.
  */
 final class Replay {
     /** Shorter gaps are carried over to the next one. */
     private static final long MIN_GAP_MS = 10;
 
     private static final Code BLANK = Code.of("");
+    private static final String MISSING_OPERAND = "It concerns a proxy, node or fault that this test does not have.";
+    private static final String RANDOM_FAULT = "This fault is random, so the test does not wait for its recorded consequences.";
 
     private final Session session;
     private final Recording.Contents recording;
@@ -85,15 +88,12 @@ final class Replay {
     }
 
     private List<Code> write() {
-        if (!state.faults().isEmpty() || !recording.shape().exact()) {
-            diverge("The recording started after faults or changes that this test does not repeat.");
-        }
         if (frozen) {
             lines.add(Code.of("#.clock().freeze(); // time passes only where this test advances it"));
         } else if (state.frozen()) {
             lines.add(Code.of("#.clock().freeze();"));
         }
-        recording.setup().stream().filter(this::canRepeat).forEach(lines::add);
+        restoreStart();
         List<Recording.Entry> entries = recording.entries();
         for (int i = 0; i < entries.size(); i++) {
             Recording.Entry entry = entries.get(i);
@@ -119,16 +119,42 @@ final class Replay {
         return lines;
     }
 
+    private void restoreStart() {
+        StartState start = recording.start();
+        for (Code placement : recording.setup()) {
+            lines.add(canRepeat(placement) ? placement : notRepeated("Place a client", MISSING_OPERAND));
+        }
+        lines.addAll(start.statements());
+        missingVariables.addAll(start.omittedFaults());
+        if (!start.isExact()) {
+            diverge("The recording started after changes that this test does not repeat.");
+        } else if (start.traits().contains(Trait.RANDOM)) {
+            diverge(RANDOM_FAULT);
+        } else if (!state.faults().isEmpty() || !state.converged()) {
+            expectations.giveUp();
+            outcomes.giveUp();
+        }
+    }
+
     /** Adds a continuous writer's run. The statement of a batch is already there, and gets its assertion. */
     private void repeatWrites(WriteRun run, boolean continuous) {
         expectations.onWrites(run);
         boolean determined = outcomes.onWrites(run, continuous);
         unsettled |= run.node() != null;
         Code java = run.java();
-        if (continuous && run.node() != null && canRepeat(java)) {
+        if (continuous && run.node() != null) {
+            String description = run.client().name() + " writes continuously";
             lines.add(BLANK);
-            lines.add(Code.comment(run.client().name() + " writes continuously"));
-            lines.add(java);
+            lines.add(Code.comment(description));
+            if (!canRepeat(java)) {
+                lines.add(notRepeated(description, MISSING_OPERAND));
+            } else if (state.frozen() && run.outcome() != WriteRun.Outcome.UNKNOWN && anyActionHas(Trait.DELAYS)) {
+                lines.add(Code.of("#.clock().unfreeze(); // a delayed reply needs cluster time"));
+                lines.add(java);
+                lines.add(Code.of("#.clock().freeze();"));
+            } else {
+                lines.add(java);
+            }
         } else if (!continuous && determined && lines.lastIndexOf(java) >= actionLine) {
             lines.set(lines.lastIndexOf(java), run.assertion());
         }
@@ -142,9 +168,10 @@ final class Replay {
     }
 
     private boolean anyActionHas(Trait trait) {
-        return recording.entries().stream()
-                .anyMatch(entry -> entry instanceof Recording.Acted step
-                        && step.operation().traits().contains(trait));
+        return recording.start().traits().contains(trait)
+                || recording.entries().stream()
+                        .anyMatch(entry -> entry instanceof Recording.Acted step
+                                && step.operation().traits().contains(trait));
     }
 
     private void act(Operation operation, boolean interleaved) {
@@ -168,11 +195,16 @@ final class Replay {
         lines.add(Code.comment(forms.description()));
         if (!statements.stream().allMatch(this::canRepeat)) {
             statements.forEach(statement -> statement.declared().ifPresent(missingVariables::add));
-            diverge("Not repeated, because it concerns a proxy or node that this test does not start.");
+            lines.add(notRepeated(forms.description(), MISSING_OPERAND));
+            diverge("The test does not wait for the consequences of that action.");
+            return;
+        }
+        if (traits.contains(Trait.UNANSWERED)) {
+            lines.add(notRepeated(forms.description(), "Its reply was missing or too large."));
             return;
         }
         if (traits.contains(Trait.RANDOM)) {
-            diverge("This fault is random, so the test does not wait for its recorded consequences.");
+            diverge(RANDOM_FAULT);
         }
         if (traits.contains(Trait.RUNS_COMMANDS)) {
             expectations.onPossibleWrite();
@@ -183,10 +215,16 @@ final class Replay {
             expectations.onUnsyncedData();
         }
         timeCovered |= !statements.stream().allMatch(Code::isComment);
-        boolean mayBeRefused =
-                traits.contains(Trait.REFUSABLE) && (!state.faults().isEmpty() || !state.converged() || diverged);
+        boolean mayBeRefused = traits.contains(Trait.REFUSABLE)
+                && recording.start().isExact() // otherwise the node may refuse it in every run
+                && (!state.faults().isEmpty() || !state.converged() || diverged);
         String reason = "Succeeded in the recording, but when a node refuses commands varies between runs.";
         statements.forEach(statement -> lines.add(mayBeRefused ? statement.ignoringErrorReply(reason) : statement));
+    }
+
+    private static Code notRepeated(String description, String reason) {
+        return Expectations.assertion("fail", "Not repeated: " + description + ". " + reason)
+                .plus("; // replace or delete this call");
     }
 
     private boolean canRepeat(Code java) {
@@ -222,6 +260,9 @@ final class Replay {
         }
         boolean injected = !state.faults().containsAll(next.faults());
         if (injected && !acted && !diverged) {
+            next.faults().stream()
+                    .filter(id -> !state.faults().contains(id))
+                    .forEach(id -> missingVariables.add(Code.Variable.ofFault(id)));
             diverge("A fault started here without an action, so the test does not wait for its consequences.");
         }
         for (Promotion promotion : promotions.next(next)) {

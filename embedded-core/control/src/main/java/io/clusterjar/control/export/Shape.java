@@ -21,15 +21,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deployment at the start of a recording.
- *
+ * The deployment as it was built, with its settings at the start of a recording.
  *
  * @param calls the builder calls that start an equal deployment, without credentials or files
  * @param config the parameters that differ from their defaults
  * @param detectionMs the time after which a fault starts to have consequences, such as a failover or refused writes
  * @param notes what the builder calls do not reproduce
  * @param missingNodes the names of added nodes, which the builder calls do not start
- * @param exact whether the nodes and roles are those of a new deployment
+ * @param shards the index of the initial master of each node that the builder calls start
  */
 record Shape(
         List<Code> calls,
@@ -37,7 +36,7 @@ record Shape(
         long detectionMs,
         List<String> notes,
         List<String> missingNodes,
-        boolean exact) {
+        List<Integer> shards) {
     /** The parameters that decide the outcome of faults, each with its default in an embedded node. */
     private static final String DEFAULTS = """
             appendfsync=everysec appendonly=no cluster-allow-reads-when-down=no cluster-allow-replica-migration=yes
@@ -57,20 +56,17 @@ record Shape(
         List<String> notes = new ArrayList<>();
         List<ClusterNode> nodes = deployment.nodes();
         List<String> names = topology.masterNames();
-        int masters = names.isEmpty()
-                ? Math.max(1, (int) nodes.stream().filter(ClusterNode::isMaster).count())
-                : names.size();
+        List<Integer> shards = Handles.deployment(deployment).topology().initialShards();
+        int masters = (int) shards.stream().distinct().count();
         List<Code> calls = new ArrayList<>(List.of(
                 Code.of(".masters($)", names.isEmpty() ? masters : names),
-                Code.of(".replicas($)", nodes.size() / masters - 1),
+                Code.of(".replicas($)", shards.size() / masters - 1),
                 // The seed determines the node IDs, which decide replica migration and a sentinel's choice of replica.
                 Code.of(".seed(" + deployment.timeline().seed() + "L)")));
-        int started = nodes.size() / masters * masters;
         List<String> missing = nodes.stream()
+                .filter(node -> indexOf(node) >= shards.size())
                 .map(ClusterNode::name)
-                .filter(name -> Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) > started)
                 .toList();
-        boolean exact = missing.isEmpty() && nodes.subList(0, masters).stream().allMatch(ClusterNode::isMaster);
 
         Map<String, String> config = Map.of();
         ClusterNode sample =
@@ -101,7 +97,12 @@ record Shape(
         if (nodes.stream().anyMatch(node -> node.isRunning() && node.keyCount() > 0)) {
             notes.add("The deployment had keys before the recording started. This test starts without them.");
         }
-        return new Shape(calls, changed, detectionMs, notes, missing, exact);
+        return new Shape(calls, changed, detectionMs, notes, missing, shards);
+    }
+
+    /** Returns the position in which a node was created, which stays the same when other nodes are removed. */
+    static int indexOf(ClusterNode node) {
+        return Integer.parseInt(node.name().substring(node.name().lastIndexOf('-') + 1)) - 1;
     }
 
     private static Map<String, String> changed(Map<String, String> config, String defaults) {

@@ -71,7 +71,7 @@ public record FaultView(
 
     /** Returns the variable of the fault in generated Java. */
     public Code.Variable variable() {
-        return new Code.Variable("fault" + id);
+        return Code.Variable.ofFault(id);
     }
 
     /** Returns the view of one fault. */

@@ -36,6 +36,11 @@ public record Code(String template, List<?> arguments) {
         public static Variable of(ClusterNode node) {
             return new Variable(node.name().replace("-", ""));
         }
+
+        /** Returns the variable of the fault with this ID. */
+        public static Variable ofFault(long id) {
+            return new Variable("fault" + id);
+        }
     }
 
     /** An expression whose value is assigned to a new variable, unless that variable exists. */

@@ -26,6 +26,8 @@ public interface Operation {
         RUNS_COMMANDS,
         /** Its Java throws if a node refuses the command. */
         REFUSABLE,
+        /** Got no usable reply, so its Java is only a comment. */
+        UNANSWERED,
         /** Discards the file data that has not been synced. */
         LOSES_UNSYNCED_DATA
     }

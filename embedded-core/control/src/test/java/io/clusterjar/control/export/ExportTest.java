@@ -221,7 +221,6 @@ class ExportTest {
                             "{'line':'CLUSTER MEET 127.0.0.1 " + cluster.node(0).port() + "'}")
                     .ok();
             api.put("/v1/clock", "{'frozen':true,'speed':2}").ok();
-            api.post(commands, "{'line':'BLPOP {k}list 0'}").ok();
             for (String fault : List.of(
                     "'partition','a':['node-1','a'],'b':['node-2'],'mode':'reset','oneWay':true",
                     "'isolate','a':['node-6']",
@@ -266,7 +265,6 @@ class ExportTest {
                             ".id())",
                             ".port())",
                             "executeBytes(",
-                            "Not repeated",
                             "assertNotEquals(cluster.node(\"node-1\")")
                     .doesNotContain(
                             "\"" + cluster.node(0).id(), "\"" + cluster.node(0).port() + "\"");
@@ -315,7 +313,7 @@ class ExportTest {
     }
 
     @Test
-    void shouldSkipWhatTheTestCannotRepeat() throws Exception {
+    void shouldFailUntilTheActionsThatItCannotRepeatAreDeleted() throws Exception {
         EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
         redis.proxy(Twemproxy.defaults());
         try (ApiFixture api = new ApiFixture(redis)) {
@@ -333,8 +331,13 @@ class ExportTest {
             assertThat(actions).hasSize(6);
             assertThat(api.get("/v1/actions?after=" + actions.at("/4/id")).ok().get("actions"))
                     .containsExactly(actions.get(5));
-            String source = exportAndRun(api);
-            assertThat(source).contains("placeWith(", "concerns a proxy");
+            String exported = api.get("/v1/actions/junit").text();
+            assertThat(exported).contains("placeWith(", "pause node-2");
+            assertThatThrownBy(() -> RecordedTestRunner.run(exported))
+                    .cause()
+                    .hasMessageContainingAll("Not repeated", "twemproxy-1", "concerns a proxy");
+            String source = exported.replaceAll("(?m)^ *fail\\(.*$", "");
+            RecordedTestRunner.run(source);
             assertThatThrownBy(() -> RecordedTestRunner.run(source.replace("assertEquals(2,", "assertEquals(3,")))
                     .hasMessageContaining("RecordedTest failed");
         }
