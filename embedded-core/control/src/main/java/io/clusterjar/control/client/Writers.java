@@ -96,9 +96,9 @@ public final class Writers implements SessionState {
         return true;
     }
 
-    /** Sends the writes that are due, which the writers' own threads would send a moment later. */
+    /** Returns once the writes that are due have ended, or need more cluster time. */
     public void catchUp() {
-        running().forEach(ContinuousWriter::writeIfDue);
+        running().forEach(ContinuousWriter::catchUp);
     }
 
     /** Adds a batch to the timeline, the client's counts and the recording. */
