@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Interferes with the demos, and compares their narration and verdict with the nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DemoInterferenceTest {
-    /** The number of interferences, taken in turn, that follow each step. 17 runs every combination. */
+    /** The number of interferences, taken in turn, that follow each step. 19 runs every combination. */
     private static final int PER_STEP = Integer.getInteger("clusterjar.test.interferences", 6);
 
     /** Phrases of the scripts, and what is true after a step with that phrase has gone as scripted. */
@@ -88,9 +89,11 @@ class DemoInterferenceTest {
         JsonNode status = play(demo, steps, interference);
 
         Map<String, String> symbols = Map.of("as-scripted", "=", "differed", "~", "failed", "!", "skipped", "-");
-        assertThat(status.get("steps").findValuesAsText("outcome").stream().map(symbols::get))
+        assertThat(status.get("steps").findValuesAsText("outcome").stream()
+                        .map(symbols::get)
+                        .collect(Collectors.joining()))
                 .as(status::toPrettyString)
-                .containsExactly(outcomes.split(""));
+                .isEqualTo(outcomes);
         assertThat(status.at("/verdict/text").asText()).contains(verdict);
     }
 

@@ -26,7 +26,9 @@ enum Interference {
     PAUSE,
     TAKEOVER,
     LATENCY,
-    DELETE_CLIENT;
+    DELETE_CLIENT,
+    REMOVE,
+    SLOW_WRITER;
 
     /** Returns the running master of the keys that the demos write. */
     static Optional<ClusterNode> master(RedisDeployment deployment) {
@@ -74,6 +76,15 @@ enum Interference {
                                 faults,
                                 "{'kind':'latency','a':['" + master + "'],'b':['" + replica + "'],'latency':'3s'}");
                     case DELETE_CLIENT -> api.delete("/v1/clients/client-a" + demo);
+                    case REMOVE ->
+                        sentinel
+                                ? prompt(api, "sentinel-1", "SENTINEL REMOVE mymaster")
+                                : api.delete("/v1/nodes/" + replica + demo);
+                    case SLOW_WRITER -> {
+                        WRITER.apply(api, deployment);
+                        yield api.post(
+                                faults, "{'kind':'latency','a':['client-a'],'b':['" + master + "'],'latency':'200ms'}");
+                    }
                 };
         assertThat(response.status()).as(response.text()).isIn(200, 201, 404, 409);
     }
