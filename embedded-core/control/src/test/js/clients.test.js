@@ -72,5 +72,6 @@ test('shouldSuggestACommandThatWorksWhenFailOverTimesOut', async () => {
   await page.locator('#actions-panel', { hasText: 'Advance the clock by 15s' }).waitFor();
   await button(page, 'Dismiss').click();
   await runAtPrompt('node-4', /CLUSTER FAILOVER \w+/.exec(notice)?.[0] ?? assert.fail(notice));
-  assert.equal((await harness.tool.redis('node-4', ['ROLE']))[0], 'master');
+  await stateShown(page);
+  assert.equal(await card('node-4').getAttribute('data-role'), 'master');
 });

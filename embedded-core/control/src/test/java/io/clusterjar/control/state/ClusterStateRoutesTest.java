@@ -149,9 +149,9 @@ class ClusterStateRoutesTest {
         JsonNode state = state();
 
         assertThat(named(state.get("clients"), "minority"))
-                .hasToString("{'name':'minority','view':true,'placedWith':'node-1','acknowledged':2,'refused':0,"
+                .hasToString("{'name':'minority','view':true,'origin':'view','placedWith':'node-1','acknowledged':2,"
                                 .replace('\'', '"')
-                        + "'unknown':4,'lost':2,'writing':true}".replace('\'', '"'));
+                        + "'refused':0,'unknown':4,'lost':2,'writing':true}".replace('\'', '"'));
         assertThat(state.get("lostWrites").asInt()).isEqualTo(2);
         assertThat(list(state.get("nodes")))
                 .filteredOn(node -> node.get("shard").asInt() == 0)
