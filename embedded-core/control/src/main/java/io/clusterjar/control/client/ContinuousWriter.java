@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one write per interval of cluster time, on a thread of its own. A write stays pending while the clock is frozen,
- * and the writes that become due meanwhile are skipped. Thread-safe.
+ * Sends one write per interval of cluster time, on a thread of its own. A write stays pending while the clock is
+ * frozen, and the writes that become due meanwhile are skipped. Thread-safe.
  */
 final class ContinuousWriter {
     /** The real time between two looks at the clock. It caps the thread at 100 writes per second. */

@@ -4,8 +4,8 @@ import io.clusterjar.control.session.ApiException;
 import java.time.Duration;
 
 /**
- * Keeps an advance in step with the thread of a continuous writer. After each step of the clock, the advance waits until
- * the writer confirms that it can do nothing more at that time. Thread-safe.
+ * Keeps an advance in step with the thread of a continuous writer. After each step of the clock, the advance waits
+ * until the writer confirms that it can do nothing more at that time. Thread-safe.
  */
 final class Pacer {
     private long step;

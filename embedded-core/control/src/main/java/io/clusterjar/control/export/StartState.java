@@ -130,8 +130,8 @@ final class StartState {
     }
 
     /**
-     * Promotes a replica after the last outage of its master, which thus still takes itself for the master. Without such
-     * an outage, or if that master has been demoted, it crashes for the time of the promotion.
+     * Promotes a replica after the last outage of its master, which therefore keeps its role. Without such an outage,
+     * or if that master has been demoted, it crashes for the time of the promotion.
      */
     private void addPromotion(Snapshot.Node old, Snapshot.Node winner) {
         int cause = outages.size() - 1;

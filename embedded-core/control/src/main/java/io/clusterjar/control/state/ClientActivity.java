@@ -19,7 +19,7 @@ record ClientActivity(
         @JsonPropertyDescription("Whether it is a client view, which faults can target.")
         boolean view,
 
-        @JsonPropertyDescription("A view, a deleted view, the commands of this API, or a client that connects directly.")
+        @JsonPropertyDescription("A view, a deleted view, this API's commands, or a client that connects directly.")
         Origin origin,
 
         @JsonPropertyDescription("The server on whose side of the network the view is.") @Nullable

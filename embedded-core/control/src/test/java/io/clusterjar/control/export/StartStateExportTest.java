@@ -131,7 +131,7 @@ class StartStateExportTest {
         }
     }
 
-    /** Adds assertions of the original's roles and of the written key before the last action, and one of that action. */
+    /** Adds assertions of the roles and the written key before the last action, and one of that action. */
     private static String withChecks(String source, ApiFixture api, ClusterNode promoted) {
         String variable = api.session().topology().variable();
         String stop = node(variable, promoted) + ".stop();";
