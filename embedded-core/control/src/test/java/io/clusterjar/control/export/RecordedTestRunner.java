@@ -2,21 +2,20 @@ package io.clusterjar.control.export;
 
 import java.io.ByteArrayOutputStream;
 import java.io.File;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Compiles and runs an exported {@code RecordedTest.java} with this JVM's class path. */
+/** Compiles an exported {@code RecordedTest.java} with this JVM's class path, and runs it with JUnit's launcher. */
 public final class RecordedTestRunner {
     private RecordedTestRunner() {}
 
@@ -36,9 +35,7 @@ public final class RecordedTestRunner {
             compile(source, directory);
             try (URLClassLoader loader = new URLClassLoader(
                     new URL[] {directory.toUri().toURL()}, RecordedTestRunner.class.getClassLoader())) {
-                runTests(loader.loadClass("RecordedTest"));
-            } catch (InvocationTargetException e) {
-                throw new AssertionError("RecordedTest failed: " + e.getCause() + "\n" + source, e.getCause());
+                runTests(loader.loadClass("RecordedTest"), source);
             }
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
@@ -61,18 +58,22 @@ public final class RecordedTestRunner {
         }
     }
 
-    private static void runTests(Class<?> type) throws ReflectiveOperationException {
-        List<Method> tests = Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> method.isAnnotationPresent(Test.class))
-                .toList();
-        if (tests.isEmpty()) {
-            throw new AssertionError("RecordedTest has no @Test method");
+    private static void runTests(Class<?> type, String source) {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(type))
+                                .enableImplicitConfigurationParameters(false) // a user's project lacks our settings
+                                .build(),
+                        listener);
+        TestExecutionSummary summary = listener.getSummary();
+        if (!summary.getFailures().isEmpty()) {
+            Throwable cause = summary.getFailures().get(0).getException();
+            throw new AssertionError("RecordedTest failed: " + cause + "\n" + source, cause);
         }
-        Constructor<?> constructor = type.getDeclaredConstructor();
-        constructor.setAccessible(true);
-        for (Method test : tests) {
-            test.setAccessible(true);
-            test.invoke(constructor.newInstance());
+        if (summary.getTestsSucceededCount() != 1) {
+            throw new AssertionError(summary.getTestsSucceededCount() + " tests succeeded instead of 1:\n" + source);
         }
     }
 }
