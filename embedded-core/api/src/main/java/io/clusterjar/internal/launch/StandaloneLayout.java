@@ -18,7 +18,9 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
 
     @Override
     public List<Integer> shards() {
-        return IntStream.range(0, masters * (1 + replicas)).mapToObj(this::groupOf).toList();
+        return IntStream.range(0, masters * (1 + replicas))
+                .mapToObj(this::groupOf)
+                .toList();
     }
 
     @Override

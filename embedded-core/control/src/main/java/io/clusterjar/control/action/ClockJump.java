@@ -22,7 +22,9 @@ public final class ClockJump implements AutoCloseable {
         public Forms render() {
             Forms forms = operation.render();
             return new Forms(
-                    forms.description() + " (clock advanced by " + Durations.cli(jump) + ")", forms.cli(), forms.java());
+                    forms.description() + " (clock advanced by " + Durations.cli(jump) + ")",
+                    forms.cli(),
+                    forms.java());
         }
 
         @Override

@@ -30,7 +30,9 @@ final class BoundedWait {
             stage.recordAdvance(LIMIT);
             throw new IllegalStateException("The condition " + condition + " did not hold within " + LIMIT.toSeconds()
                     + "s of cluster time"
-                    + (fields.containsKey("node") ? "; " + stage.role(node("node").name()) : ""));
+                    + (fields.containsKey("node")
+                            ? "; " + stage.role(node("node").name())
+                            : ""));
         }
     }
 

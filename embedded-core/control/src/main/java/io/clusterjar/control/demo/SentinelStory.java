@@ -34,8 +34,8 @@ final class SentinelStory implements Story {
     }
 
     private String fill(Stage stage) {
-        return stage.fill(CLIENT, MASTER, "node-2", "node-3")
-                + "; " + stage.keys("node-2") + ", " + stage.keys("node-3") + ".";
+        return stage.fill(CLIENT, MASTER, "node-2", "node-3") + "; " + stage.keys("node-2") + ", "
+                + stage.keys("node-3") + ".";
     }
 
     private String crash(Stage stage) {

@@ -320,9 +320,7 @@ final class Stage {
 
     /** Expects the time since the mark that a step's text states, give or take a second. */
     void expectSinceMark(int seconds) {
-        expect(
-                Math.abs(sinceMarkMs() - seconds * 1000L) < 1000,
-                seconds + "s to have passed, not " + sinceMark());
+        expect(Math.abs(sinceMarkMs() - seconds * 1000L) < 1000, seconds + "s to have passed, not " + sinceMark());
     }
 
     static String count(long count, String noun) {

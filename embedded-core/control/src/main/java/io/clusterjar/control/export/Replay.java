@@ -32,7 +32,8 @@ final class Replay {
 
     private static final Code BLANK = Code.of("");
     private static final String MISSING_OPERAND = "It concerns a proxy, node or fault that this test does not have.";
-    private static final String RANDOM_FAULT = "This fault is random, so the test does not wait for its recorded consequences.";
+    private static final String RANDOM_FAULT =
+            "This fault is random, so the test does not wait for its recorded consequences.";
 
     private final Session session;
     private final Recording.Contents recording;

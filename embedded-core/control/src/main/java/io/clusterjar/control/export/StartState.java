@@ -57,14 +57,12 @@ final class StartState {
             successorOf(old).ifPresent(winner -> addPromotion(old, winner));
         }
         outages.forEach(outage -> statements.addAll(outage.statements()));
-        faults.stream()
-                .mapToLong(fault -> state.timeMs() - fault.startTime().toMillis())
-                .min()
-                .stream()
+        faults.stream().mapToLong(fault -> state.timeMs() - fault.startTime().toMillis()).min().stream()
                 .filter(ageMs -> ageMs > 0)
                 .forEach(ageMs -> statements.add(new Advance(Duration.ofMillis(ageMs)).java()));
         if (!statements.isEmpty()) {
-            statements.addAll(0, List.of(Code.of(""), Code.comment("Restore the state in which the recording started")));
+            statements.addAll(
+                    0, List.of(Code.of(""), Code.comment("Restore the state in which the recording started")));
         }
     }
 
@@ -123,9 +121,8 @@ final class StartState {
                 .toList();
         return Stream.concat(
                         replicas.stream().filter(Snapshot.Node::master),
-                        replicas.stream()
-                                .filter(node -> !node.running())
-                                .filter(node -> nodes.stream().anyMatch(other -> other.follows() == node.node())))
+                        replicas.stream().filter(node -> !node.running()).filter(node -> nodes.stream()
+                                .anyMatch(other -> other.follows() == node.node())))
                 .findFirst();
     }
 
@@ -144,7 +141,8 @@ final class StartState {
                 .filter(node -> node.node() != old.node() && node.node() != winner.node())
                 .filter(node -> shardOf(node.node()) == shardOf(old.node()))
                 .filter(node -> node.running()
-                        || earlier.stream().noneMatch(outage -> outage.names().contains(node.node().name())))
+                        || earlier.stream().noneMatch(outage -> outage.names()
+                                .contains(node.node().name())))
                 .map(Snapshot.Node::node)
                 .toList();
         if (!beforeOutages) {

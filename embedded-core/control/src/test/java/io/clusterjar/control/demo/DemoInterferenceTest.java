@@ -122,7 +122,9 @@ class DemoInterferenceTest {
         JsonNode step = steps.get(index);
         String context = run + ": " + step.get("text") + " " + step.get("result");
         checkFacts(nodes, step.get("result").asText(), context);
-        long narrated = sum("(\\d+) of \\d+ writes? acknowledged", steps.findValuesAsText("result").toString())
+        long narrated = sum(
+                        "(\\d+) of \\d+ writes? acknowledged",
+                        steps.findValuesAsText("result").toString())
                 + sum("(\\d+) writes? outside the script", step.get("result").asText());
         assertThat(narrated).as(context).isEqualTo(acknowledged(nodes));
         if (step.get("outcome").asText().equals("as-scripted")) {

@@ -261,11 +261,7 @@ class ExportTest {
             api.delete("/v1/journal").ok();
 
             assertThat(exportAndRun(api))
-                    .contains(
-                            ".id())",
-                            ".port())",
-                            "executeBytes(",
-                            "assertNotEquals(cluster.node(\"node-1\")")
+                    .contains(".id())", ".port())", "executeBytes(", "assertNotEquals(cluster.node(\"node-1\")")
                     .doesNotContain(
                             "\"" + cluster.node(0).id(), "\"" + cluster.node(0).port() + "\"");
         }

@@ -20,9 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StartStateExportTest {
     @ParameterizedTest
     @CsvSource({
-        "cluster, crash", "cluster, isolate", "cluster, none",
-        "sentinel, crash", "sentinel, isolate", "sentinel, none",
-        "managed, crash", "managed, none", "standalone, crash", "standalone, none"
+        "cluster, crash",
+        "cluster, isolate",
+        "cluster, none",
+        "sentinel, crash",
+        "sentinel, isolate",
+        "sentinel, none",
+        "managed, crash",
+        "managed, none",
+        "standalone, crash",
+        "standalone, none"
     })
     void shouldRepeatEveryActionWhenClearedAfterAFailover(String kind, String fault) throws Exception {
         RedisDeployment deployment = start(kind);
@@ -30,7 +37,8 @@ class StartStateExportTest {
             api.put("/v1/clock", "{'frozen':true}").ok();
             if (!fault.equals("none")) {
                 String target = fault.equals("crash") ? "'node':'node-1'" : "'a':['node-1']";
-                api.post("/v1/faults", "{'kind':'" + fault + "'," + target + "}").ok();
+                api.post("/v1/faults", "{'kind':'" + fault + "'," + target + "}")
+                        .ok();
             }
             if (fault.equals("none")) {
                 api.post("/v1/failover", "{}").ok();
@@ -73,7 +81,8 @@ class StartStateExportTest {
             api.delete("/v1/actions").ok();
             advance(api, "1s");
 
-            RecordedTestRunner.run(api.get("/v1/actions/junit").text().replace("assertEquals(3, redis.nodes().size());", """
+            RecordedTestRunner.run(
+                    api.get("/v1/actions/junit").text().replace("assertEquals(3, redis.nodes().size());", """
                     assertEquals("PAUSED DOWN", redis.node(1).state() + " " + redis.node(2).state());
                     assertEquals(false, redis.clientView("a").canReach(redis.node(0)));
                     """));
@@ -103,7 +112,8 @@ class StartStateExportTest {
             api.put("/v1/clock", "{'frozen':true}").ok();
             api.post("/v1/nodes/node-1/commands", "{'line':'BLPOP list 0'}").ok();
 
-            assertThatThrownBy(() -> RecordedTestRunner.run(api.get("/v1/actions/junit").text()))
+            assertThatThrownBy(() ->
+                            RecordedTestRunner.run(api.get("/v1/actions/junit").text()))
                     .cause()
                     .hasMessageContainingAll("Not repeated", "BLPOP list 0");
         }
@@ -136,7 +146,8 @@ class StartStateExportTest {
         String variable = api.session().topology().variable();
         String stop = node(variable, promoted) + ".stop();";
         assertThat(source).contains(stop);
-        StringBuilder checks = new StringBuilder(check("\"after\"", node(variable, promoted) + ".execute(\"GET\", \"b\")"));
+        StringBuilder checks =
+                new StringBuilder(check("\"after\"", node(variable, promoted) + ".execute(\"GET\", \"b\")"));
         for (ClusterNode node : api.session().deployment().nodes()) {
             checks.append(check(node == promoted || node.isMaster(), node(variable, node) + ".isMaster()"));
         }
@@ -155,8 +166,10 @@ class StartStateExportTest {
         Duration detection = Duration.ofSeconds(5);
         return switch (kind) {
             case "cluster" -> EmbeddedCluster.builder().masters(3).replicas(1).start();
-            case "sentinel" -> EmbeddedSentinel.builder().replicas(2).downAfter(detection).start();
-            case "managed" -> EmbeddedRedis.builder().replicas(2).managedFailover(detection).start();
+            case "sentinel" ->
+                EmbeddedSentinel.builder().replicas(2).downAfter(detection).start();
+            case "managed" ->
+                EmbeddedRedis.builder().replicas(2).managedFailover(detection).start();
             default -> EmbeddedRedis.builder().replicas(2).start();
         };
     }
