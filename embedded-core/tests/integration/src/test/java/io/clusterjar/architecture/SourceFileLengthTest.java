@@ -56,7 +56,6 @@ class SourceFileLengthTest {
             Map.entry("VirtualStream.java", "One end of an in-memory connection"),
             Map.entry("TlsStream.java", "One state machine: the handshake, records and close of a TLS stream"),
             Map.entry("Clients.java", "The pending requests and replies of one iteration, for all clients"),
-            Map.entry("TimelineRecorder.java", "One recording: its lanes and their events"),
             Map.entry("SimulatedBus.java", "One fixture: cluster state machines and the links between them"),
             Map.entry("RequestFaultsTest.java", "Each request fault over each transport"),
             Map.entry("ScriptsLikeRedisTest.java", "Table of scripts whose replies are compared"),
