@@ -1,5 +1,9 @@
 package io.clusterjar.internal.timeline;
 
+import java.util.regex.Matcher;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.NavigableMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,18 +27,28 @@ public final class ClientLanes {
     private final Map<String, TimelineLane> lanes = new LinkedHashMap<>();
     private final Set<TimelineLane> lanesWithRequests = new HashSet<>();
     private final List<RecordedEvent> added = new ArrayList<>();
-    /** The times at which lost writes were acknowledged. */
-    private final Map<Write, NavigableSet<Long>> lostAtNs = new HashMap<>();
+    /** The times at which lost writes were acknowledged, by {@link Keys#stem} and number. */
+    private final Map<String, NavigableMap<Long, NavigableSet<Long>>> lostAtNs = new HashMap<>();
 
-    /** What a lost write has in common with the operation that reports it, whose text the client may have chosen. */
-    private record Write(String lane, List<String> commandAndKey) {
-        /** Ends a word, or the first key of a range such as {@code order:1..10}. */
-        private static final Pattern SEPARATOR = Pattern.compile(" |\\.\\.");
+    /**
+     * The keys that an event names, such as {@code SET order:7} or the range {@code SET order:1..10}.
+     *
+     * @param stem the lane, the command, and the key without its number
+     * @param first the number at the end of the first key, or -1 if it has none
+     */
+    private record Keys(String stem, long first, long last) {
+        private static final String NUMBER = "(0|[1-9]\\d{0,17})";
+        private static final Pattern TEXT =
+                Pattern.compile("([^ ]* [^ ]*?)(?:" + NUMBER + "(?:\\.\\." + NUMBER + ")?)?(?= |$)");
 
-        static Write of(RecordedEvent event) {
-            return new Write(
-                    event.laneName(),
-                    SEPARATOR.splitAsStream(event.text()).limit(2).toList());
+        static Keys of(RecordedEvent event) {
+            Matcher text = TEXT.matcher(event.text());
+            if (!text.lookingAt()) {
+                return new Keys(event.laneName() + "\n" + event.text(), -1, -1);
+            }
+            long first = text.group(2) == null ? -1 : Long.parseLong(text.group(2));
+            long last = text.group(3) == null ? first : Long.parseLong(text.group(3));
+            return new Keys(event.laneName() + "\n" + text.group(1), first, Math.max(first, last));
         }
     }
 
@@ -68,7 +82,10 @@ public final class ClientLanes {
         RecordedEvent write = new RecordedEvent(
                 0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text);
         added.add(write);
-        lostAtNs.computeIfAbsent(Write.of(write), absent -> new TreeSet<>()).add(acknowledgedNs);
+        Keys key = Keys.of(write);
+        lostAtNs.computeIfAbsent(key.stem(), absent -> new TreeMap<>())
+                .computeIfAbsent(key.first(), absent -> new TreeSet<>())
+                .add(acknowledgedNs);
     }
 
     private TimelineLane node(String name) {
@@ -127,8 +144,12 @@ public final class ClientLanes {
     }
 
     private boolean isLostSince(RecordedEvent operation, long sinceNs) {
-        NavigableSet<Long> times = lostAtNs.get(Write.of(operation));
-        Long latestNs = times == null ? null : times.floor(operation.atNs());
-        return latestNs != null && latestNs >= sinceNs;
+        Keys keys = Keys.of(operation);
+        return lostAtNs.getOrDefault(keys.stem(), Collections.emptyNavigableMap())
+                .subMap(keys.first(), true, keys.last(), true)
+                .values()
+                .stream()
+                .map(times -> times.floor(operation.atNs()))
+                .anyMatch(latestNs -> latestNs != null && latestNs >= sinceNs);
     }
 }

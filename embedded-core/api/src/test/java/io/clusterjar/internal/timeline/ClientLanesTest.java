@@ -69,6 +69,18 @@ class ClientLanesTest {
         assertThat(lostOperations(lanes)).containsExactly("SET a1..2 -> OK");
     }
 
+    @Test
+    void shouldMarkABatchAsLostWhenOnlyALaterWriteOfItIsLost() {
+        TimelineLane shop = recorder.lane("shop", TimelineLane.Type.CLIENT);
+        for (String operation : List.of("SET k:1..10 -> OK", "SET k:11..20 -> OK", "SET j:11..20 -> OK")) {
+            recorder.record(EventKind.OPERATION, shop, null, nowNs, 0, 0, operation);
+        }
+        ClientLanes lanes = new ClientLanes(recorder.recording());
+        lanes.addLostWrite(nowNs, "shop", "node-1", "SET k:20 20", 15);
+
+        assertThat(lostOperations(lanes)).containsExactly("SET k:11..20 -> OK");
+    }
+
     private static List<String> lostOperations(ClientLanes lanes) {
         return lanes.recording(0).events().stream()
                 .filter(RecordedEvent::isLostOperation)
