@@ -50,8 +50,9 @@ final class BindScenarios {
             assertProtected(announcing(HOST).aclFile(acl).password("pw"), true);
         });
         all.put("disabled default user", () -> {
-            Path acl = Files.writeString(scratch.resolve("off.acl"), "user default off nopass");
-            assertProtected(announcing(HOST).aclFile(acl), true);
+            Path acl = Files.write(
+                    scratch.resolve("off.acl"), List.of("user default off nopass", "user app on >pw ~* &* +@all"));
+            assertProtected(announcing(HOST).aclFile(acl).password("pw"), true);
         });
         return all;
     }
