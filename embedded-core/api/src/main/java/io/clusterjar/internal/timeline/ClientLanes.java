@@ -1,19 +1,19 @@
 package io.clusterjar.internal.timeline;
 
-import java.util.regex.Matcher;
-import java.util.Collections;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Adds recorded requests and lost writes to a recording, in a lane per client. */
@@ -145,7 +145,8 @@ public final class ClientLanes {
 
     private boolean isLostSince(RecordedEvent operation, long sinceNs) {
         Keys keys = Keys.of(operation);
-        return lostAtNs.getOrDefault(keys.stem(), Collections.emptyNavigableMap())
+        return lostAtNs
+                .getOrDefault(keys.stem(), Collections.emptyNavigableMap())
                 .subMap(keys.first(), true, keys.last(), true)
                 .values()
                 .stream()
