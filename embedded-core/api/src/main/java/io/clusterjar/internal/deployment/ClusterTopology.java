@@ -208,8 +208,11 @@ public final class ClusterTopology extends DeploymentTopology {
         return false;
     }
 
-    /** Returns true if every running node knows the role of every running node. The nodes must be embedded. */
-    private boolean agreeOnRoles() {
+    @Override
+    public boolean agreeOnRoles() {
+        if (deployment.usesRedisServer()) {
+            return true;
+        }
         List<NodeInspector> inspectors = new ArrayList<>();
         for (Server node : deployment.runningNodes()) {
             inspectors.add(node.inspector());

@@ -108,6 +108,11 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
         return isSettled() && new Convergence(deployment).findRefusal().isEmpty();
     }
 
+    /** Returns true if every running node knows the role of every running node. Real servers are not checked. */
+    public boolean agreeOnRoles() {
+        return true;
+    }
+
     /** Returns true if a replica follows a former master, and only a sentinel's late correction will change that. */
     public boolean hasMissedFailover(Server node) {
         return false;

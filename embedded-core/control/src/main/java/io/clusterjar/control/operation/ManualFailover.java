@@ -91,17 +91,26 @@ final class ManualFailover {
     }
 
     /**
-     * Gives gossip the time to spread a recent migration, because masters do not vote for a replica whose slots or
-     * epoch are outdated. A cluster that does not converge still gets its election.
+     * Gives gossip the time to spread a recent migration or failover. Masters do not vote for a replica whose slots or
+     * epoch are outdated, and ignore one that they still list as a master. A cluster that does not converge still gets
+     * its election.
      */
     private void awaitCurrentConfiguration() {
-        BooleanSupplier current = () -> deployment.isConverged() && replica.configEpoch() == old.configEpoch();
+        BooleanSupplier current = () -> deployment.queryAtomically(() -> deployment.isConverged()
+                && replica.configEpoch() == old.configEpoch()
+                && Handles.deployment(deployment).topology().agreeOnRoles());
         if (!current.getAsBoolean() && tryAwait(current)) {
             statements.add(Code.of(
-                    "#.await().fastForward().until($, () -> #.isConverged() && $.configEpoch() == $.configEpoch());",
+                    "#.await().fastForward().until($, () -> #.isConverged() && $.configEpoch() == $.configEpoch()"
+                            + " && #.masters().stream().allMatch(master -> String.valueOf("
+                            + "master.execute($, $, $.id())).contains($.id())));",
                     replica.name() + " has the current configuration",
                     replica,
-                    old));
+                    old,
+                    "CLUSTER",
+                    "REPLICAS",
+                    old,
+                    replica));
         }
     }
 

@@ -58,6 +58,21 @@ class ExportTest {
     }
 
     @Test
+    void shouldFailBackAtOnceWhenTheClockIsFrozen() throws Exception {
+        EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(3).replicas(1).start();
+        try (ApiFixture api = new ApiFixture(cluster)) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            api.post("/v1/failover", "{'node':'node-5'}").ok();
+
+            api.post("/v1/failover", "{'node':'node-2'}").ok();
+
+            assertThat(cluster.node("node-2").isMaster()).isTrue();
+            assertThat(exportAndRun(api)).contains("node-2 has the current configuration");
+        }
+    }
+
+    @Test
     void shouldRepeatASplitBrainWhoseFailoverHappenedByItself() throws Exception {
         EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
