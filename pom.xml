@@ -84,44 +84,44 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Run-time dependencies. -->
-    <agrona.version>2.6.0</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <asm.version>9.11.1</asm.version>
-    <httpcore5.version>5.4.4</httpcore5.version>
-    <jackson.version>2.22.3</jackson.version>
+    <httpcore5.version>5.5.1</httpcore5.version>
+    <jackson.version>2.23.1</jackson.version>
     <jctools.version>4.0.7</jctools.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <commons-codec.version>1.22.1</commons-codec.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
     <!-- Clients and frameworks that users supply. They are not in dependencyManagement, so that Spring Boot can
          manage its own versions. -->
     <junit4.version>4.13.2</junit4.version>
-    <micrometer.version>1.16.7</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <jedis.version>8.0.2</jedis.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
-    <redisson.version>4.7.0</redisson.version>
-    <spring-boot.version>4.1.1</spring-boot.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <redisson.version>4.9.0</redisson.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
 
     <!-- Libraries that use Lua scripts; tests only. -->
-    <bucket4j.version>8.14.0</bucket4j.version>
-    <shedlock.version>7.2.0</shedlock.version>
-    <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
-    <spring-integration.version>7.1.0</spring-integration.version>
-    <spring-session.version>4.1.0</spring-session.version>
+    <bucket4j.version>8.17.0</bucket4j.version>
+    <shedlock.version>7.10.1</shedlock.version>
+    <spring-cloud-gateway.version>5.1.1</spring-cloud-gateway.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <spring-session.version>4.2.0</spring-session.version>
 
     <!-- Tests. -Djunit.version=6.1.3 compiles and runs them with JUnit 6. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <archunit.version>1.5.1</archunit.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <!-- Lettuce and Redisson require different versions. Mixing them can lose the first bytes of a connection. -->
-    <netty.version>4.2.16.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
 
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. Palantir 2.80.0 runs on both 17 and 25. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <doclint>all,-missing</doclint>
     <palantir.version>2.80.0</palantir.version>
     <warnings.arg>-nowarn</warnings.arg>
@@ -314,17 +314,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -334,12 +334,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.19.1</version>
+          <version>2.26.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -349,7 +349,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -362,7 +362,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>required-tools</id>
@@ -372,7 +372,7 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
                     <version>[17,)</version>
@@ -407,7 +407,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- No add-opens or other flags that users' tests would not have. -->
             <argLine>@{measured} ${test.jvm} ${test.jit}</argLine>
@@ -445,7 +445,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <lineEndings>UNIX</lineEndings>
             <java>

@@ -60,10 +60,9 @@ newest() {
 }
 
 install_programs() {
-    local tools=(curl git shellcheck)
-    command -v mvn >/dev/null || tools+=(maven)
-    .ci/install-programs "${tools[@]}"
-    command -v npm >/dev/null || { echo "The console's checks need Node.js 20.19 or later, with npm." >&2; exit 1; }
+    command -v mvn >/dev/null || { echo "The build needs Maven 3.10 or later." >&2; exit 1; }
+    .ci/install-programs curl git shellcheck
+    command -v npm >/dev/null || { echo "The console's checks need Node.js 26 or later, with npm." >&2; exit 1; }
     export CLUSTERJAR_TEST_SERVERS=required
 }
 

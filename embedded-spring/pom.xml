@@ -20,11 +20,11 @@
     <!-- CI overrides this, because the module is on its longest chain. -->
     <test.forks.spring>${test.forks}</test.forks.spring>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
-    <junit.version>6.0.3</junit.version>
+    <junit.version>6.1.3</junit.version>
     <!-- The previous major version. All tests that do not need Spring Boot 4 beans also run with it. -->
     <spring-boot.older.version>3.5.16</spring-boot.older.version>
     <!-- The version that the newer Spring Boot manages. -->
-    <boot.lettuce.version>7.5.2.RELEASE</boot.lettuce.version>
+    <boot.lettuce.version>7.8.0.RELEASE</boot.lettuce.version>
   </properties>
 
   <dependencies>
@@ -84,7 +84,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-      <version>2.20</version>
+      <version>2.23</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -150,17 +150,18 @@
     <!-- Adds the benchmarks to the class path of the jar, from which their command starts them. -->
     <profile>
       <id>benchmarks</id>
-      <!-- Spring Boot and Redisson ask for newer versions than Lettuce and Jedis do. -->
-      <properties>
-        <netty.version>4.2.17.Final</netty.version>
-        <slf4j.version>2.0.18</slf4j.version>
-      </properties>
+      <!-- The libraries ask for different versions of these two. -->
       <dependencyManagement>
         <dependencies>
           <dependency>
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-core</artifactId>
-            <version>3.8.5</version>
+            <version>3.9.1</version>
+          </dependency>
+          <dependency>
+            <groupId>redis.clients.authentication</groupId>
+            <artifactId>redis-authx-core</artifactId>
+            <version>0.2.0</version>
           </dependency>
         </dependencies>
       </dependencyManagement>

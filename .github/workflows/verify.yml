@@ -10,6 +10,9 @@ on:
 permissions:
   contents: read
 
+env:
+  MAVEN_VERSION: 3.10.3
+
 jobs:
   verify:
     if: github.event_name != 'schedule'
@@ -33,9 +36,12 @@ jobs:
             25
             17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.1.1-0
@@ -63,6 +69,9 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: mvn -B -T2 verify
       - uses: actions/upload-artifact@v7
         if: always()
@@ -89,12 +98,15 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.1.1-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/install-programs maven
+      - run: .ci/install-programs
       - name: Fuzz with seed ${{ github.run_id }}
         run: >
           mvn -B test -pl embedded-core/tests/integration -am
@@ -120,6 +132,9 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - name: Simulate edge sites with 2,000 new seeds
         run: |
           first=$((1000000 + GITHUB_RUN_NUMBER * 2000))
@@ -144,6 +159,9 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: .ci/newest-clients
       - uses: actions/upload-artifact@v7
         if: always()
@@ -162,6 +180,9 @@ jobs:
           distribution: temurin
           java-version: latest
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: mvn -B -T2 verify
       - uses: actions/upload-artifact@v7
         if: always()
@@ -180,6 +201,9 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: mvn -B test -Ppit -pl embedded-core/engine -am -Dtest=QuorumTest
       - uses: actions/upload-artifact@v7
         if: always()

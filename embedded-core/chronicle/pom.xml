@@ -18,6 +18,7 @@
     <module.name>io.clusterjar.chronicle</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
+    <!-- 2026.3 depends on artifacts that cannot be resolved. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
     <test.jit.slow/>
   </properties>
@@ -84,7 +85,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>prepared-class</id>

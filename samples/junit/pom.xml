@@ -31,7 +31,7 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.4</version>
+      <version>5.14.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -51,14 +51,14 @@
 
   <build>
     <plugins>
+      <!-- Version 3.16.0 can warn in a project without main classes. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
       </plugin>
-      <!-- Maven 3.8's default version finds no JUnit 5 tests, and still reports success. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

@@ -22,10 +22,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The versions that Spring Boot manages. -->
-    <h2.version>2.4.240</h2.version>
-    <junit.version>6.0.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <h2.version>2.5.252</h2.version>
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencies>
@@ -61,7 +59,7 @@
     <dependency>
       <groupId>org.mybatis</groupId>
       <artifactId>mybatis</artifactId>
-      <version>3.5.19</version>
+      <version>3.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -74,14 +72,14 @@
     <dependency>
       <groupId>org.hsqldb</groupId>
       <artifactId>hsqldb</artifactId>
-      <version>2.7.3</version>
+      <version>2.7.4</version>
       <scope>test</scope>
     </dependency>
     <!-- The drivers of the real servers that tests compare with. -->
     <dependency>
       <groupId>com.mysql</groupId>
       <artifactId>mysql-connector-j</artifactId>
-      <version>9.4.0</version>
+      <version>26.10.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -93,7 +91,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.7</version>
+      <version>42.7.15</version>
       <scope>test</scope>
     </dependency>
     <dependency>

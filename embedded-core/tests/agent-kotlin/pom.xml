@@ -22,10 +22,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The versions that Spring Boot manages. -->
-    <junit.version>6.0.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <kotlin.version>2.3.21</kotlin.version>
+    <junit.version>6.1.3</junit.version>
+    <kotlin.version>2.4.21</kotlin.version>
   </properties>
 
   <dependencies>
@@ -55,14 +53,14 @@
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-coroutines-reactor</artifactId>
-      <version>1.10.2</version>
+      <version>1.11.0</version>
       <scope>test</scope>
     </dependency>
     <!-- Spring needs a later version than the coroutines ask for. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.8.7</version>
+      <version>3.9.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -22,10 +22,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The versions that Spring Boot manages. -->
-    <junit.version>6.0.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <spring-session.version>4.1.0</spring-session.version>
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencies>

@@ -19,9 +19,6 @@
     <module.name>io.clusterjar.samples.bench</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- Spring Boot and Redisson ask for newer versions than Lettuce and Jedis do. -->
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
   </properties>
 
   <dependencyManagement>
@@ -29,7 +26,12 @@
       <dependency>
         <groupId>io.projectreactor</groupId>
         <artifactId>reactor-core</artifactId>
-        <version>3.8.5</version>
+        <version>3.9.1</version>
+      </dependency>
+      <dependency>
+        <groupId>redis.clients.authentication</groupId>
+        <artifactId>redis-authx-core</artifactId>
+        <version>0.2.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -108,7 +110,7 @@
     <dependency>
       <groupId>com.github.fppt</groupId>
       <artifactId>jedis-mock</artifactId>
-      <version>1.1.17</version>
+      <version>1.1.21</version>
       <exclusions>
         <!-- The clients already bring it, in the version that this build manages. -->
         <exclusion>
@@ -120,7 +122,7 @@
     <dependency>
       <groupId>com.github.codemonstur</groupId>
       <artifactId>embedded-redis</artifactId>
-      <version>1.4.3</version>
+      <version>1.4.4</version>
     </dependency>
   </dependencies>
 

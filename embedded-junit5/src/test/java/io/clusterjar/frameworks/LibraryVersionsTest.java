@@ -27,7 +27,7 @@ class LibraryVersionsTest {
         SnippetProject.named("library-versions").verify(directory, ONE_TEST_PER_CLASS);
     }
 
-    /** A new project gets these versions, which are newer than those of the build. */
+    /** A new project gets these versions. The build itself uses JUnit 5. */
     @Test
     void shouldWorkWithTheNewestVersions() throws Exception {
         SnippetProject.named(
@@ -36,7 +36,7 @@ class LibraryVersionsTest {
                         "-Dplatform.version=6.1.3",
                         "-Djedis.version=8.0.2",
                         "-Dlettuce.version=7.9.0.RELEASE",
-                        "-Dredisson.version=4.8.0")
+                        "-Dredisson.version=4.9.0")
                 .verify(directory, ONE_TEST_PER_CLASS);
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
@@ -37,10 +35,6 @@ class ConfigurationInTestsTest {
         assertThat(log.lines()).isEmpty();
     }
 
-    @TestConfiguration(proxyBeanMethods = false)
-    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
-    static class Resetting {}
-
     @Nested
     @SpringBootTest(properties = "logging.level.io.clusterjar.spring=info")
     @Import(RedisConfiguration.class)
@@ -55,7 +49,7 @@ class ConfigurationInTestsTest {
 
     @Nested
     @SpringBootTest
-    @Import(Resetting.class)
+    @Import(ResettingConfiguration.class)
     class WithAnnotatedConfiguration {
         @RepeatedTest(2)
         void shouldResetBetweenTests(@Autowired StringRedisTemplate redis, @Autowired EmbeddedRedis deployment) {
@@ -76,7 +70,7 @@ class ConfigurationInTestsTest {
     }
 
     @Nested
-    @SpringJUnitConfig(Resetting.class)
+    @SpringJUnitConfig(ResettingConfiguration.class)
     class WithoutSpringBoot {
         @Test
         void shouldPublishTheAddress(@Value("${spring.data.redis.port}") int port, @Autowired EmbeddedRedis redis) {

@@ -97,6 +97,7 @@ enum ClientSetUp {
         };
     }
 
+    @SuppressWarnings("deprecation") // applications still call reactive()
     private static Client lettuce(RedisDeployment deployment) {
         if (deployment instanceof EmbeddedSentinel sentinel) {
             RedisClient client = RedisClient.create();

@@ -37,7 +37,8 @@ class ContextSharingTest {
 
     @Test
     void shouldShareContextWhenTheAnnotationIsInheritedOrComposed() {
-        assertThat(contextOf(Inheriting.class)).isSameAs(contextOf(Plain.class));
+        // Spring Boot 4.2 gives a subclass another context than its superclass, also without a deployment.
+        assertThat(deploymentOf(Inheriting.class)).isSameAs(deploymentOf(InheritingSameValues.class));
         assertThat(contextOf(ByMetaAnnotation.class)).isSameAs(contextOf(Plain.class));
     }
 
@@ -104,6 +105,8 @@ class ContextSharingTest {
     static class SameValues {}
 
     static class Inheriting extends Plain {}
+
+    static class InheritingSameValues extends SameValues {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @EmbeddedRedisCluster(config = {"repl-backlog-size=100mb", "maxmemory-policy=noeviction"})

@@ -25,7 +25,7 @@ class OtherBootVersionsTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"2.7.18, 3.21.0, 27", "4.2.0, 4.8.0, 41"})
+    @CsvSource({"2.7.18, 3.21.0, 27", "4.2.1, 4.9.0, 41"})
     void shouldPassWithManagedVersions(String boot, String redisson, String redissonData) throws Exception {
         BootProject project = BootProject.create("managed", directory);
         project.add(TESTS);
@@ -56,7 +56,8 @@ class OtherBootVersionsTest {
         "3.3.13, 3.37.0, 33",
         "3.4.7, 3.45.1, 34",
         "3.5.16, 3.52.0, 35",
-        "4.0.0, 4.1.0, 40"
+        "4.0.0, 4.1.0, 40",
+        "4.1.1, 4.7.0, 41"
     })
     @Tag("long")
     void shouldPassWithTheVersionsInBetween(String boot, String redisson, String redissonData) throws Exception {

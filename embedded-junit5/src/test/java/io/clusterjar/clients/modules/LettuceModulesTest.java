@@ -36,6 +36,7 @@ import io.lettuce.core.search.arguments.TextFieldArgs;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class LettuceModulesTest {
     @ParameterizedTest
     @EnumSource(ProtocolVersion.class)
     @RedisStandalone(modules = SEARCH)
+    @SuppressWarnings("deprecation") // applications still use FT.TAGVALS
     void shouldSearchAndManageAnIndex(ProtocolVersion protocol, EmbeddedRedis redis) {
         try (RedisClient client = client(redis, protocol)) {
             RedisCommands<String, String> commands = client.connect().sync();
@@ -92,11 +94,11 @@ class LettuceModulesTest {
             assertThat(commands.ftSearch(
                                     "products",
                                     "run @price:[4 4]",
-                                    SearchArgs.<String, String>builder()
+                                    SearchArgs.<String>builder()
                                             .highlightField("name")
                                             .build())
                             .getResults())
-                    .extracting(found -> found.getFields().get("name"))
+                    .extracting(found -> found.getFields().get("name").asString())
                     .containsExactly("<b>Running</b> shoes");
             assertThat(commands.ftTagvals("products", "color")).containsOnly("red", "blue");
             commands.ftSynupdate("products", "footwear", "shoes", "boots");
@@ -147,14 +149,11 @@ class LettuceModulesTest {
     private static void addProducts(RedisClusterCommands<String, String> commands) {
         commands.ftCreate(
                 "products",
-                CreateArgs.<String, String>builder().withPrefix("product:").build(),
+                CreateArgs.builder().withPrefix("product:").build(),
                 List.of(
-                        TextFieldArgs.<String>builder().name("name").build(),
-                        TagFieldArgs.<String>builder().name("color").build(),
-                        NumericFieldArgs.<String>builder()
-                                .name("price")
-                                .sortable()
-                                .build()));
+                        TextFieldArgs.builder().name("name").build(),
+                        TagFieldArgs.builder().name("color").build(),
+                        NumericFieldArgs.builder().name("price").sortable().build()));
         for (int i = 0; i < PRODUCTS; i++) {
             commands.hset(
                     "product:" + i,
@@ -163,26 +162,24 @@ class LettuceModulesTest {
     }
 
     private static void assertQueries(RedisClusterCommands<String, String> commands) {
-        SearchArgs<String, String> byPrice = SearchArgs.<String, String>builder()
-                .sortBy(SortByArgs.<String>builder()
-                        .attribute("price")
-                        .descending()
-                        .build())
+        SearchArgs<String> byPrice = SearchArgs.<String>builder()
+                .sortBy(SortByArgs.builder().attribute("price").descending().build())
                 .build();
         assertThat(commands.ftSearch("products", "run @color:{red}", byPrice).getResults())
                 .extracting(SearchResult::getId)
                 .containsExactly("product:6", "product:3", "product:0");
 
-        AggregationReply<String, String> totals = commands.ftAggregate(
+        AggregationReply<String> totals = commands.ftAggregate(
                 "products",
                 "*",
-                AggregateArgs.<String, String>builder()
-                        .groupBy(AggregateArgs.GroupBy.<String, String>of("color")
-                                .reduce(AggregateArgs.Reducer.<String, String>sum("@price")
-                                        .as("total")))
+                AggregateArgs.builder()
+                        .groupBy(AggregateArgs.GroupBy.of("color")
+                                .reduce(AggregateArgs.Reducer.sum("@price").as("total")))
                         .build());
         assertThat(totals.getReplies().get(0).getResults())
-                .extracting(SearchResult::getFields)
+                .extracting(row -> row.getFields().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, field -> field.getValue().asString())))
                 .containsExactlyInAnyOrder(
                         Map.of("color", "red", "total", "9"), Map.of("color", "blue", "total", "27"));
     }

@@ -39,6 +39,7 @@ import io.lettuce.core.XTrimArgs;
 import io.lettuce.core.ZAddArgs;
 import io.lettuce.core.ZAggregateArgs;
 import io.lettuce.core.ZPopArgs;
+import io.lettuce.core.ZRange;
 import io.lettuce.core.ZStoreArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisGeoCommands;
@@ -115,8 +116,12 @@ class LettuceTypedCallsTest extends TypedCalls {
                         .overflow(BitFieldArgs.OverflowType.SAT)
                         .incrBy(BitFieldArgs.signed(5), 100, 7))
                 .add(GetExArgs.class, line -> GetExArgs.Builder.ex(100))
-                .add(LcsArgs.class, line -> LcsArgs.Builder.keys(line.nextWord(), line.nextWord())
-                        .withIdx())
+                .add(LcsArgs.class, line -> {
+                    String[] keys = line.remainingWords().toArray(String[]::new); // none if they are parameters
+                    return keys.length == 0
+                            ? LcsArgs.Builder.withIdx()
+                            : LcsArgs.Builder.keys(keys).withIdx();
+                })
                 .add(StrAlgoArgs.class, line -> StrAlgoArgs.Builder.keys(line.nextWord(), line.nextWord()))
                 .add(SetArgs.class, line -> SetArgs.Builder.px(100_000).xx());
     }
@@ -129,6 +134,9 @@ class LettuceTypedCallsTest extends TypedCalls {
                 .add(LMPopArgs.class, line -> LMPopArgs.Builder.left().count(2))
                 .add(LPosArgs.class, line -> LPosArgs.Builder.rank(1).maxlen(100))
                 .add(ZAddArgs.class, line -> ZAddArgs.Builder.gt())
+                .add(ZRange.ByIndex.class, line -> ZRange.byIndex(0, -1))
+                .add(ZRange.ByScore.class, line -> ZRange.byScore(1, 3).rev().limit(1, 2))
+                .add(ZRange.ByLex.class, line -> ZRange.byLex(Range.unbounded()).limit(1, 2))
                 .add(ZPopArgs.class, line -> ZPopArgs.Builder.min())
                 .add(ZAggregateArgs.class, line -> ZAggregateArgs.Builder.max().weights(2, 3))
                 .add(ZStoreArgs.class, line -> ZStoreArgs.Builder.max().weights(2, 3))

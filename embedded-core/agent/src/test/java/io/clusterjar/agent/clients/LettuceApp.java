@@ -64,6 +64,7 @@ public final class LettuceApp extends CountingApp {
         subscriber.sync().subscribe(CHANNEL);
     }
 
+    @SuppressWarnings("deprecation") // applications still call reactive()
     private StatefulRedisPubSubConnection<String, String> connectToCluster(RedisAddresses redis) {
         RedisClusterClient cluster = RedisClusterClient.create(uris(redis, TIMEOUT));
         client = cluster;
@@ -81,6 +82,7 @@ public final class LettuceApp extends CountingApp {
         return cluster.connectPubSub();
     }
 
+    @SuppressWarnings("deprecation") // applications still call reactive()
     private StatefulRedisPubSubConnection<String, String> connectToMaster(RedisAddresses redis) {
         RedisURI uri = uris(redis, TIMEOUT).get(0);
         if (redis.type() == DeploymentType.SENTINEL) {

@@ -22,7 +22,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisException;
 import org.redisson.config.Config;
 
-/** Shows two bugs of Redisson 4.7.0 with its default timeouts. Each test fails with a version that has the fix. */
+/** Shows two bugs of Redisson with its default timeouts. Each test fails with a version that has the fix. */
 @Tag("slow")
 class RedissonFindingsTest {
     private static final Duration STALL = Duration.ofSeconds(6);

@@ -10,6 +10,7 @@ import kotlin.time.Duration.Companion.minutes
 
 class KotlinApplicationTest {
     @SimulatedApplication(Visits::class, instances = 2, webServer = true, properties = ["page=home"], seeds = "1")
+    @Suppress("DEPRECATION") // applications still use RestTemplate
     fun shouldCountVisitsOnAllInstances() =
         runBlocking<Unit> {
             val http = RestTemplate()

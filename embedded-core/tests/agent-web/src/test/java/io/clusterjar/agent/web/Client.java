@@ -35,6 +35,7 @@ enum Client {
         };
     }
 
+    @SuppressWarnings("removal") // applications still use RestTemplate
     private static UnaryOperator<String> restTemplate() {
         SimpleClientHttpRequestFactory factory = new SimpleClientHttpRequestFactory();
         factory.setConnectTimeout(TIMEOUT);

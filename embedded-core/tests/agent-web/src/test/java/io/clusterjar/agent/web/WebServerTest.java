@@ -32,6 +32,7 @@ class WebServerTest {
     }
 
     @SimulatedApplication(value = Store.class, webServer = true, deployment = STANDALONE, seeds = "1")
+    @SuppressWarnings("removal") // applications still use RestTemplate
     void shouldRunTomcatWithItsFiltersAcrossARestart(Instance store) {
         RestTemplate http = new RestTemplate();
         String body = "x".repeat(300_000);
@@ -64,7 +65,8 @@ class WebServerTest {
         prices.execute(
                 () -> prices.bean(StringRedisTemplate.class).opsForValue().set("price:book", "12"));
 
-        String order = new RestTemplate().postForObject("http://app:8080/orders/book", "", String.class);
+        RestClient http = RestClient.create("http://app:8080");
+        String order = http.post().uri("/orders/book").retrieve().body(String.class);
 
         assertThat(order).isEqualTo("book costs 12");
     }
