@@ -139,6 +139,9 @@ class ResizeSimulationTest {
         /** True if the removed machine is down from the start. */
         private final boolean abandoned;
 
+        /** False for half of the sites with one replica, which then must serve while a copy is away. */
+        private final boolean confirmsReplies;
+
         private int affectedDisk = -1;
         private Fault oldCopy;
 
@@ -146,7 +149,11 @@ class ResizeSimulationTest {
             int[] shape = SHAPES[(int) (seed % SHAPES.length)];
             Random options = new Random(seed * 0x9e3779b97f4a7c15L);
             ServerVersion[] versions = ServerVersion.values();
-            run = new ResizedSite(seed, Math.max(shape[0], shape[1]), shape[0], shape[2], builder -> builder.version(
+            confirmsReplies = shape[2] != 1 || seed % 2 != 0;
+            int machines = Math.max(shape[0], shape[1]);
+            run = new ResizedSite(seed, machines, shape[0], shape[2], builder -> SimulatedSite.confirmReplies(
+                            builder, confirmsReplies)
+                    .version(
                             options.nextBoolean()
                                     ? ServerVersion.REDIS_7_2
                                     : versions[options.nextInt(versions.length)])
@@ -253,11 +260,14 @@ class ResizeSimulationTest {
             run.machines().filter(each -> kind < 2 && random.nextInt(4) > 0).forEach(this::start);
         }
 
-        /** Every key is served while one machine is away, and with two replicas also confirmed. */
+        /**
+         * Every key is served while one machine is away, and with two replicas also confirmed. A shard with one replica
+         * has no majority then, so it serves only if it does not confirm its replies.
+         */
         private void checkAvailability() {
             List<Integer> down =
                     run.machines().filter(each -> !site.isUp(each)).boxed().toList();
-            if (site.replicas() > 0
+            if (site.replicas() > (confirmsReplies ? 1 : 0)
                     && Math.min(shards, site.machines() - 1) > 2
                     && down.size() == 1
                     && affectedDisk < 0) {
