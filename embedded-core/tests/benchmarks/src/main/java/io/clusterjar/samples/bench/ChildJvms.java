@@ -44,11 +44,7 @@ final class ChildJvms implements AutoCloseable {
             "org.junit.platform.engine.TestEngine",
             "org.junit.platform.launcher.Launcher",
             "org.opentest4j.AssertionFailedError");
-    static final List<String> JEDIS_MOCK = List.of(
-            "com.github.fppt.jedismock.RedisServer",
-            "org.reflections.Reflections",
-            "javassist.ClassPool",
-            "org.luaj.vm2.LuaValue");
+    static final List<String> JEDIS_MOCK = List.of("com.github.fppt.jedismock.RedisServer", "org.luaj.vm2.LuaValue");
     static final List<String> EMBEDDED_REDIS = List.of("redis.embedded.RedisServer");
 
     private static final List<String> CLUSTERJAR = List.of(
