@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Applies the user's ACL file and the builder's password, and chooses the logins that no loaded file determines.
  *
  * <p>Those use the default user if they can. Production files often disable or restrict that user, or contain only
- * password hashes. The user {@value #USER} is then added. Its password is derived from the rules, so that equal files
- * give equal specifications and equal simulations. In production it is random instead, and never leaves the process.
- * All strings here are byte strings. Used by one thread.
+ * password hashes, and Java clients cannot send a password that is not UTF-8. The user {@value #USER} is then added.
+ * Its password is derived from the rules, so that equal files give equal specifications and equal simulations. In
+ * production it is random instead, and never leaves the process. All strings here are byte strings. Used by one thread.
  */
 final class AclImport {
     private static final String USER = "clusterjar";
@@ -165,7 +165,7 @@ final class AclImport {
         return login != null && rules.startsWith("+@all") && !rules.contains(" -") ? login : addedLogin();
     }
 
-    /** Returns true if the replicas' login has all permissions. */
+    /** Returns true if the replicas' login has all permissions, and can be passed on as text. */
     boolean areReplicasUnrestricted() {
         String name = config.text(ConfigKey.MASTERUSER);
         String password = config.text(ConfigKey.MASTERAUTH);
@@ -175,7 +175,7 @@ final class AclImport {
         User user = password.isEmpty() && "".equals(users.defaultPassword(List.of()))
                 ? users.defaultUser()
                 : users.withPassword(name.isEmpty() ? Users.DEFAULT : name, password);
-        return user != null && user.isUnrestricted();
+        return user != null && user.isUnrestricted() && isUtf8(name + " " + password);
     }
 
     /** Returns a login with all permissions. */
@@ -190,7 +190,7 @@ final class AclImport {
         known.add(config.text(ConfigKey.MASTERAUTH));
         known.add(selected == null ? "" : selected.password());
         String password = users.defaultPassword(known);
-        return password == null ? null : new Login("", password);
+        return password == null || !isUtf8(password) ? null : new Login("", password);
     }
 
     private Login addedLogin() {
@@ -265,6 +265,10 @@ final class AclImport {
                         location + "user=" + Bytes.fromByteString(words.get(1)) + " is defined twice");
             }
         }
+    }
+
+    private static boolean isUtf8(String byteString) {
+        return Bytes.toByteString(Bytes.fromByteString(byteString)).equals(byteString);
     }
 
     private static String sha256(String byteString) {

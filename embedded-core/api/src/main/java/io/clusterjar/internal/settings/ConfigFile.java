@@ -29,12 +29,21 @@ final class ConfigFile {
             return line.name();
         }
 
-        /** Returns a decoded argument, or an empty string if there are too few. */
+        /**
+         * Returns a decoded argument, or an empty string if there are too few. Sentinels are configured with this text,
+         * so their lines must be UTF-8. Nodes get the bytes of a line, and the text only serves checks and messages.
+         */
         String argument(int index) {
+            return name().equals("sentinel") ? utf8Argument(index) : Bytes.fromByteString(rawArgument(index));
+        }
+
+        private String utf8Argument(int index) {
+            return TextDecoder.utf8(line.source() + ":" + line.number() + ": " + name(), rawArgument(index));
+        }
+
+        private String rawArgument(int index) {
             List<String> arguments = line.arguments();
-            return index < arguments.size()
-                    ? TextDecoder.utf8(line.source() + ":" + line.number() + ": " + name(), arguments.get(index))
-                    : "";
+            return index < arguments.size() ? arguments.get(index) : "";
         }
 
         /** Describes why the directive was not applied. Credentials are masked. */
@@ -92,7 +101,7 @@ final class ConfigFile {
     /** Returns the existing file that a directive's argument names, or null. */
     @Nullable
     UserFile find(Directive directive) {
-        List<UserFile> found = lookup.find(directive.file(), directive.argument(0));
+        List<UserFile> found = lookup.find(directive.file(), directive.utf8Argument(0));
         return found.isEmpty() ? null : found.get(0);
     }
 

@@ -283,7 +283,7 @@ public final class NodeSettings {
                 if (!sets(ConfigKey.MASTERAUTH)
                         && config.text(ConfigKey.MASTERUSER).isEmpty()
                         && defaultUserRules().isEmpty()) {
-                    config.set(ConfigKey.MASTERAUTH.configName(), config.text(ConfigKey.REQUIREPASS));
+                    config.set(ConfigKey.MASTERAUTH, config.text(ConfigKey.REQUIREPASS));
                     return;
                 }
                 throw new IllegalArgumentException("requirepass without masterauth: replicas cannot authenticate to "

@@ -5,6 +5,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.engine.util.TextDecoder;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.lang.System.Logger.Level;
@@ -108,14 +109,17 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (settings.upstream() != null || !config.text(ConfigKey.REPLICAOF).isEmpty()) {
             throw new IllegalArgumentException("replicaOf is not possible in a cluster. Remove it, or the peers");
         }
-        if (!config.text(ConfigKey.MASTERAUTH).isEmpty()) {
+        // The machines also send this password as text, in their requests to each other.
+        ConfigKey login = config.text(ConfigKey.MASTERAUTH).isEmpty() ? ConfigKey.REQUIREPASS : ConfigKey.MASTERAUTH;
+        TextDecoder.utf8("In a site, " + login.configName(), config.text(login));
+        if (login == ConfigKey.MASTERAUTH) {
             return;
         }
         if (!config.imported().username().isEmpty()) {
             throw new IllegalArgumentException("The ACL restricts the default user, so the machines cannot log in to"
                     + " each other. Set masteruser and masterauth to a user with all permissions");
         }
-        config.set(ConfigKey.MASTERAUTH, config.password());
+        config.set(ConfigKey.MASTERAUTH.configName(), config.password());
     }
 
     private void configureUpstream(NodeSettings.Resolved resolved, List<String> unused) {
