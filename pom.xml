@@ -64,8 +64,10 @@
     <test.options/>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <!-- The value for the profile "slow". Modules whose slow tests have long computations set it to nothing. -->
+    <!-- The value for the profile "slow". Modules whose slow tests have long computations use the next property. -->
     <test.jit.slow>-XX:TieredStopAtLevel=1</test.jit.slow>
+    <!-- With its default inlining, the optimising compiler takes about half of a test JVM's CPU time. -->
+    <test.jit.optimising>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</test.jit.optimising>
     <!-- Writes the output of tests to files only. -Dtest turns this off. -->
     <test.quiet>true</test.quiet>
     <!-- JVM options that a plugin adds to the tests, such as a coverage agent. The command line cannot set them. -->

@@ -18,7 +18,7 @@
     <module.name>io.clusterjar.core</module.name>
     <jar.compress>false</jar.compress>
     <test.forks>2</test.forks>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
     <internal-docs.phase>package</internal-docs.phase>
     <!-- 2026.3 depends on artifacts that cannot be resolved. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

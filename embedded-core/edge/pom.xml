@@ -18,7 +18,7 @@
     <module.name>io.clusterjar.edge</module.name>
     <test.forks.edge>${test.forks}</test.forks.edge>
     <test.forks>2</test.forks>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
     <test.forks>2</test.forks>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@
     <module.name>io.clusterjar.lua</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <test.jit.slow/>
+    <test.jit.slow>${test.jit.optimising}</test.jit.slow>
   </properties>
 
   <dependencies>

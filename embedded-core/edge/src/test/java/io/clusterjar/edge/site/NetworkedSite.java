@@ -40,9 +40,7 @@ final class NetworkedSite implements AutoCloseable {
     final List<Machine> machines = new ArrayList<>();
     final Queue<String> log = new ConcurrentLinkedQueue<>();
 
-    /** A jar that precedes the class path, or an empty string. */
     private final Path scratch;
-
     private final Namespace client;
     private final String redisCli = RedisCli.binary();
     private Network network = Network.IPV4;
