@@ -57,9 +57,11 @@
     <test.forks>1</test.forks>
     <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine.
          MetaspaceSize avoids full collections while classes load. -->
-    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pages} ${test.options}</test.jvm>
+    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pages} ${test.unsafe} ${test.options}</test.jvm>
     <!-- Set by the profile "huge-pages". -->
     <test.pages/>
+    <!-- Set by the profile "unsafe-warnings". -->
+    <test.unsafe/>
     <!-- Further options for every test JVM, such as another java.io.tmpdir, which a JVM reads only at its start. -->
     <test.options/>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
@@ -73,7 +75,8 @@
     <!-- JVM options that a plugin adds to the tests, such as a coverage agent. The command line cannot set them. -->
     <measured/>
     <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
-    <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
+    <chronicle.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.opens>
+    <chronicle.flags>${chronicle.opens}</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
     <excludedGroups>slow,long</excludedGroups>
     <!-- Test classes that are static analysis. Only the profile "lint" and -Dtest run them. -->
@@ -506,6 +509,18 @@
       </activation>
       <properties>
         <test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
+      </properties>
+    </profile>
+    <!-- From JDK 24, the use of sun.misc.Unsafe prints a warning. Byte Buddy and Kryo, which AssertJ and Redisson use,
+         can do without it. Only the modules with Chronicle Map allow it, so that a use elsewhere still shows. -->
+    <profile>
+      <id>unsafe-warnings</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <test.unsafe>-Dnet.bytebuddy.safe=true -Dkryo.unsafe=false</test.unsafe>
+        <chronicle.flags>${chronicle.opens} --sun-misc-unsafe-memory-access=allow</chronicle.flags>
       </properties>
     </profile>
     <!-- README's install command attaches the sources, from which an IDE shows the Javadoc. -->
