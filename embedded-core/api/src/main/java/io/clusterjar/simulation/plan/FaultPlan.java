@@ -2,6 +2,7 @@ package io.clusterjar.simulation.plan;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.util.TextDecoder;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -57,7 +58,8 @@ public final class FaultPlan implements FaultSource {
      */
     public static FaultPlan parse(String text) {
         Objects.requireNonNull(text, "text");
-        return of(text.lines()
+        return of(TextDecoder.withoutMark(text)
+                .lines()
                 .filter(line -> !line.strip().startsWith("#"))
                 .flatMap(line -> FaultSyntax.split(line, ";").stream())
                 .map(String::trim)

@@ -1,5 +1,6 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.engine.util.TextDecoder;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -17,7 +18,9 @@ public sealed interface FaultSource permits FaultPlan, FaultMix {
      */
     static FaultSource parse(String text) {
         Objects.requireNonNull(text, "text");
-        String mix = text.replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "").trim();
+        String mix = TextDecoder.withoutMark(text)
+                .replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "")
+                .trim();
         return FaultMix.NAMES.contains(mix.split("\\s", 2)[0]) ? FaultMix.parse(mix) : FaultPlan.parse(text);
     }
 

@@ -19,6 +19,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultPlanTest {
+    /** {@code Files.readString} and a shell's {@code $(cat file)} keep the mark. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# saved on Windows\r\n"})
+    void shouldIgnoreAByteOrderMarkWhenTheTextIsFromAFile(String comment) {
+        String start = "\uFEFF" + comment;
+        FaultPlan plan = FaultPlan.parse("@1s+1s crash node-1");
+
+        assertThat(FaultPlan.parse(start + "@1s+1s crash node-1\r\n")).isEqualTo(plan);
+        assertThat(FaultSource.parse(start + "@1s+1s crash node-1\r\n")).isEqualTo(plan);
+        assertThat(FaultSource.parse(start + "standard\r\n")).isEqualTo(FaultMix.parse("standard"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

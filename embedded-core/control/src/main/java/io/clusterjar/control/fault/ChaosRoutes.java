@@ -18,8 +18,6 @@ import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Operation.Trait;
 import io.clusterjar.control.session.Session;
-import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.engine.util.TextDecoder;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
@@ -98,9 +96,7 @@ public final class ChaosRoutes {
 
     private static ChaosResult start(Session session, StartChaos body) {
         Fields.text("text", body.text(), Fields.MAX_PLAN_CHARS);
-        // A client that pastes a file into the field includes its byte order mark.
-        FaultSource source =
-                Fields.attribute("text", () -> FaultSource.parse(TextDecoder.text("text", Bytes.utf8(body.text()))));
+        FaultSource source = Fields.attribute("text", () -> FaultSource.parse(body.text()));
         if (source instanceof FaultPlan plan) {
             if (plan.steps().isEmpty()) {
                 throw ApiException.invalid("text", "text has no step");

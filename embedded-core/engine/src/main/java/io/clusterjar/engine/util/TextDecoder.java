@@ -60,6 +60,11 @@ public final class TextDecoder {
         return utf8(name, byteString(name, content));
     }
 
+    /** Removes the byte order mark from a file that the caller has decoded, as with {@code Files.readString}. */
+    public static String withoutMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
     private static String decode(String name, byte[] content, Charset charset) {
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
