@@ -128,8 +128,9 @@ class UpServingTest {
         int port = FreePorts.consecutive(1);
         try (Invocation server = up("--standalone", "--tls", "--port=" + port)) {
             String description = server.out();
-            assertThat(description).contains("redis-cli --tls --cacert /").contains(" -p " + port);
+            assertThat(description).contains("redis-cli --tls --cacert ").contains(" -p " + port);
             Path authority = Path.of(description.replaceAll("(?s).*--cacert (\\S+).*", "$1"));
+            assertThat(authority).isAbsolute();
             assertThat(Files.readString(authority)).startsWith("-----BEGIN CERTIFICATE-----");
             stop(server);
             assertThat(authority).doesNotExist();
