@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -135,6 +136,25 @@ class BackupBeforeResyncTest {
         try (EdgeRedis rescue = restoreTheOnlyBackup()) {
             assertThat(rescue.client().execute("DBSIZE")).isEqualTo((long) MANY_KEYS);
             assertThat(rescue.client().get("price7")).isEqualTo("v");
+        }
+    }
+
+    @Test
+    void shouldCopySavedKeysToAnotherServerAsTheManualShows() throws IOException {
+        edge = replica().start();
+        resync(keys("price", 3));
+        resync(keys("other", 3));
+
+        try (EdgeRedis rescue = restoreTheOnlyBackup();
+                EdgeRedis target =
+                        EdgeRedis.builder(directory.resolve("target")).start()) {
+            String command = "MIGRATE 127.0.0.1 " + target.port() + "  0 10000 COPY KEYS price1 price2";
+
+            assertThat(rescue.client().execute(command.split(" "))).isEqualTo("OK");
+
+            assertThat(target.client().execute("MGET", "price0", "price1", "price2"))
+                    .isEqualTo(Arrays.asList(null, "v", "v"));
+            assertThat(rescue.client().execute("DBSIZE")).isEqualTo(3L);
         }
     }
 
