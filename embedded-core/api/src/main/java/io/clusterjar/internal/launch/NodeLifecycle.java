@@ -313,7 +313,8 @@ public final class NodeLifecycle {
     public void pause(ManagedNode managedNode) {
         runtime.atSafepoint(() -> {
             if (managedNode.state() != ManagedNode.State.RUNNING) {
-                throw new IllegalStateException(managedNode.name() + " (" + managedNode.address() + ") is not running");
+                String state = managedNode.state() == ManagedNode.State.PAUSED ? "already paused" : "not running";
+                throw new IllegalStateException(managedNode.name() + " (" + managedNode.address() + ") is " + state);
             }
             managedNode.instance().setPaused(true);
             managedNode.host().pause();

@@ -3,6 +3,7 @@ package io.clusterjar.api.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.BusMessageType;
 import io.clusterjar.ClusterNode;
@@ -242,6 +243,15 @@ class FaultContractTest {
                     .isThrownBy(() -> cluster.clientView(everybody))
                     .withMessage("name=" + everybody + " is reserved for clients without a view");
         }
+    }
+
+    @Test
+    void shouldNameTheStateWhenANodeCannotBePaused() {
+        cluster.node(0).pause();
+        cluster.node(1).crash();
+
+        assertThatThrownBy(cluster.node(0)::pause).hasMessageEndingWith("is already paused");
+        assertThatThrownBy(cluster.node(1)::pause).hasMessageEndingWith("is not running");
     }
 
     @Test
