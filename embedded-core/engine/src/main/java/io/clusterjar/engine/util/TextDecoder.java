@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decodes the files and request bodies of users. A byte order mark selects UTF-16 or UTF-32, which is converted to
  * UTF-8. All other content keeps its bytes, because passwords and keys are binary and a comment can be in any encoding.
- * Each method throws an {@link IllegalArgumentException} that starts with {@code name} if it cannot decode its input.
+ * A method with a {@code name} throws an {@link IllegalArgumentException} that starts with it if decoding fails.
  */
 public final class TextDecoder {
     /** The byte order mark of UTF-8, with one char per byte. */
@@ -38,7 +38,7 @@ public final class TextDecoder {
         String text = ("\n" + Bytes.text(narrow(name, content)))
                 .replace("\r\n", "\n")
                 .replace('\r', '\n')
-                .replace("\n" + UTF_8_MARK, "\n")
+                .replaceAll("\n(?:" + UTF_8_MARK + ")++", "\n")
                 .substring(1);
         int nul = text.indexOf(0);
         if (nul >= 0) {
@@ -58,6 +58,14 @@ public final class TextDecoder {
     /** Decodes content of a format that has no binary values and no comments. */
     public static String text(String name, byte[] content) {
         return utf8(name, byteString(name, content));
+    }
+
+    /**
+     * Returns the text of a format that is ASCII between delimiters, such as PEM. Users concatenate such files, and
+     * Windows PowerShell appends UTF-16, so no single charset applies. Byte order marks remain in the result.
+     */
+    public static String ascii(byte[] content) {
+        return Bytes.text(content).replace("\0", "");
     }
 
     /** Removes the byte order mark from a file that the caller has decoded, as with {@code Files.readString}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.TextDecoder;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -31,6 +32,13 @@ class ConfigSourceTest {
         byte[] content = ("\uFEFF" + TEXT.replace("\n", end)).getBytes(Charset.forName(charset));
 
         assertThat(ConfigSource.decode("a.conf", content).text()).isEqualTo(Bytes.toByteString(TEXT));
+    }
+
+    /** A program that reads the mark as text, and saves with a mark, adds one each time. */
+    @Test
+    void shouldRemoveRepeatedMarks() {
+        assertThat(decode(TextDecoder.UTF_8_MARK.repeat(100_000) + "secret\n").text())
+                .isEqualTo("secret\n");
     }
 
     @ParameterizedTest

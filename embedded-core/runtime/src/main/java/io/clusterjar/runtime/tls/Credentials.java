@@ -135,7 +135,8 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         try {
             return reader.read();
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            throw new IOException(file + ": " + e, e);
+            // The name of a subclass is part of the cause: the message of NoSuchFileException is only the path.
+            throw new IOException(file + ": " + (e.getClass() == IOException.class ? e.getMessage() : e), e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.runtime.tls;
 
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -69,32 +68,33 @@ public final class Pem {
     public static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> found = new ArrayList<>();
-        for (Block block : blocks(read(file, false))) {
+        for (Block block : blocks(read(file))) {
             if (block.label.endsWith(CERTIFICATE)) {
                 found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.bytes)));
             }
         }
         if (found.isEmpty()) {
-            throw new IOException("the file contains no certificate");
+            throw new IOException(
+                    "the file contains no certificate in PEM. Convert DER with `openssl x509 -inform der`");
         }
         return found;
     }
 
     /** Returns true if the file contains a certificate. A CA directory may also hold other files. */
     static boolean hasCertificate(Path file) throws IOException {
-        return blocks(read(file, true)).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
+        return blocks(read(file)).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
     }
 
     /** Returns true if the last block of the file has no end. The other methods skip such a block. */
     static boolean isTruncated(Path file) throws IOException {
-        String text = read(file, true);
+        String text = read(file);
         int begin = text.lastIndexOf("-----BEGIN");
         return begin >= 0 && !END.matcher(text).find(begin);
     }
 
     /** Reads the first private key of a file. */
     static PrivateKey key(Path file, String password) throws IOException, GeneralSecurityException {
-        for (Block block : blocks(read(file, false))) {
+        for (Block block : blocks(read(file))) {
             switch (block.label) {
                 case KEY -> {
                     return key(block.bytes);
@@ -138,14 +138,8 @@ public final class Pem {
         throw failure;
     }
 
-    private static String read(Path file, boolean mayBeBinary) throws IOException {
-        String name = String.valueOf(file.getFileName());
-        byte[] content = Files.readAllBytes(file);
-        try {
-            return mayBeBinary ? Bytes.text(TextDecoder.narrow(name, content)) : TextDecoder.byteString(name, content);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("the file is not PEM: " + e.getMessage(), e);
-        }
+    private static String read(Path file) throws IOException {
+        return TextDecoder.ascii(Files.readAllBytes(file));
     }
 
     private static List<Block> blocks(String text) throws IOException {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
@@ -16,6 +19,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PemTest {
@@ -78,6 +82,39 @@ class PemTest {
         assertThat(((ECPrivateKey) Pem.key(file, "secret")).getS())
                 .isEqualTo(new BigInteger("773a569315a6986a4c078fc452eca02d2a2fe03b41d54d77c2fd8199d98e10c1", 16));
         assertThatThrownBy(() -> Pem.key(file, "wrong")).isInstanceOf(Exception.class);
+    }
+
+    /** Windows PowerShell's {@code >>} appends UTF-16 to any file, and other shells append ASCII to any file. */
+    @ParameterizedTest
+    @CsvSource({
+        "US-ASCII, UTF-16LE",
+        "US-ASCII, x-UTF-16LE-BOM",
+        "x-UTF-16LE-BOM, US-ASCII",
+        "x-UTF-16LE-BOM, UTF-16LE",
+        "UTF-16, X-UTF-32LE-BOM"
+    })
+    void shouldReadEveryCertificateWhenOneWasAppendedInAnotherEncoding(Charset first, Charset second) throws Exception {
+        X509Certificate old = new CertificateAuthority("old").certificate();
+        X509Certificate added = new CertificateAuthority("new").certificate();
+        Path file = Files.writeString(directory.resolve("ca.crt"), Pem.text(old), first);
+        Files.writeString(file, Pem.text(added), second, StandardOpenOption.APPEND);
+        assertThat(Pem.certificates(file)).containsExactly(old, added);
+
+        Files.write(file, new byte[] {'\n'}, StandardOpenOption.APPEND); // the length is now odd if it was even
+        assertThat(Pem.certificates(file)).containsExactly(old, added);
+    }
+
+    @Test
+    void shouldAdviseAConversionWhenAFileIsDer() throws Exception {
+        Path key = Files.write(directory.resolve("key.der"), key("EC").getEncoded());
+        Path certificate = Files.write(
+                directory.resolve("ca.der"),
+                new CertificateAuthority("ca").certificate().getEncoded());
+
+        assertThatThrownBy(() -> Pem.key(key, "")).hasMessageContaining("openssl pkcs8 -topk8");
+        assertThatThrownBy(() -> Credentials.load("ca.der", () -> Pem.certificates(certificate)))
+                .hasMessageStartingWith("ca.der: the file contains no certificate")
+                .hasMessageContaining("openssl x509 -inform der");
     }
 
     @ParameterizedTest
