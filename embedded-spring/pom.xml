@@ -248,6 +248,8 @@
                     <!-- These call methods that the older Spring Data lacks. -->
                     <exclude>**/CompareAndSetFailoverTest.java</exclude>
                     <exclude>**/HashFieldTtlFailoverTest.java</exclude>
+                    <!-- The older Spring does not pause a context. -->
+                    <exclude>**/PausedContextTest.java</exclude>
                     <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>

@@ -172,11 +172,20 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         String ended = "its stream listeners have ended the reads and handlers of the last test";
         Polling.atMost(OTHER_ADDRESS_TIMEOUT, ended, advance);
         pending.removeIf(it -> !local.contains(it) && !it.hasFailed());
-        // A pause shuts Lettuce down. A master/replica connection that was being opened then waits for ever.
+        // A pause shuts Lettuce down. A connection that was being opened then never opens or fails, and Spring's wait
+        // for most kinds of connection ignores an interrupt.
+        List<StreamListenerTask> abandoned = new ArrayList<>();
         if (afterPause && !Polling.atMost(STEP_TIMEOUT, ended, advance)) {
             pending.forEach(StreamListenerTask::interruptOldRead);
+            if (!Polling.atMost(STEP_TIMEOUT, ended, advance)) {
+                abandoned.addAll(pending);
+                abandoned.removeIf(it -> !it.abandonOldRead());
+            }
         }
         Polling.until(ended, advance);
+        Polling.until(
+                "its executor has another thread for a listener whose thread waits for a closed client",
+                () -> abandoned.stream().allMatch(it -> it.isCancelled() || it.reads() > 0));
         // A listener without a group misses the entries before its next read. It never blocks without a poll timeout.
         Polling.atMost(STEP_TIMEOUT, "its stream listeners read", () -> all.stream()
                 .allMatch(it -> it.isCancelled()

@@ -267,6 +267,16 @@ final class StreamListenerTask {
         }
     }
 
+    /** Lets the task restart without the thread of such a read. Returns false if no thread is in one. */
+    synchronized boolean abandonOldRead() {
+        if (reader == null || reads() > 0) {
+            return false;
+        }
+        reader = null;
+        new Reflected(task).set("isInEventLoop", false);
+        return true;
+    }
+
     /** Runs the task again on its container's executor, until the application replaces it. */
     void restart(BooleanSupplier isReplaced) {
         replaced = isReplaced;
