@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.agent.catalogue.Catalogue.Trial;
 import io.clusterjar.simulation.SeedResult;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +56,7 @@ class CatalogueTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
+    @Timeout(value = 15, unit = TimeUnit.MINUTES) // A case runs 105 simulations, beside the other legs of CI.
     void shouldPassEveryTwin(Bug bug) {
         assertPasses(Trial.correct(bug), 100);
         assertPasses(Trial.correct(bug).withFaults(bug.kind == Bug.Kind.RACE), 5);
