@@ -172,8 +172,8 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         String ended = "its stream listeners have ended the reads and handlers of the last test";
         Polling.atMost(OTHER_ADDRESS_TIMEOUT, ended, advance);
         pending.removeIf(it -> !local.contains(it) && !it.hasFailed());
-        // A pause shuts Lettuce down. A connection that was being opened then never opens or fails, and Spring's wait
-        // for most kinds of connection ignores an interrupt.
+        // A pause shuts Lettuce down. A connection attempt that was in progress then never completes, and Spring's
+        // wait for most kinds of connection ignores an interrupt.
         List<StreamListenerTask> abandoned = new ArrayList<>();
         if (afterPause && !Polling.atMost(STEP_TIMEOUT, ended, advance)) {
             pending.forEach(StreamListenerTask::interruptOldRead);

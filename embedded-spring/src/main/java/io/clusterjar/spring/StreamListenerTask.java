@@ -267,7 +267,7 @@ final class StreamListenerTask {
         }
     }
 
-    /** Lets the task restart without the thread of such a read. Returns false if no thread is in one. */
+    /** Marks the task as inactive if a read from before the cleanup still blocks. Returns false if none does. */
     synchronized boolean abandonOldRead() {
         if (reader == null || reads() > 0) {
             return false;
