@@ -98,10 +98,10 @@ public final class TestSummary {
     private static Optional<String> excludedTiers(String tags) {
         if (tags.contains("slow")) {
             return Optional.of("Left out the slow tests: more seeds, large data, process kills, older libraries,"
-                    + " the browser and the samples. To include them, add -Pslow -DexcludedGroups=long");
+                    + " the browser and the samples. To include them, add -Pslow");
         }
         if (tags.contains("long")) {
-            return Optional.of("Left out the longest tests. To include them, use -Pslow without -DexcludedGroups");
+            return Optional.of("Left out the longest tests. To include them, use -Pslow,long");
         }
         return Optional.empty();
     }

@@ -9,14 +9,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TierTest {
     @ParameterizedTest
-    @CsvSource({"'slow,long', true", "slow, true", "long, false", "'', false"})
-    void shouldBeQuickOnlyWhenSlowTestsAreExcluded(String excludedTags, boolean quick) {
-        assertThat(Tier.isQuick(excludedTags)).isEqualTo(quick);
+    @CsvSource({"'slow,long', quick", "slow, quick", "long, slow", "'', all"})
+    void shouldSelectTheTierWhenTagsAreExcluded(String excludedTags, String tier) {
+        assertThat(Tier.selectFor(excludedTags, "quick", "slow", "all")).isEqualTo(tier);
     }
 
     @Tag("slow")
     @Test
     void shouldSelectAllRepetitionsWhenSlowTestsRun() {
         assertThat(Tier.select("quick", "all")).isEqualTo("all");
+    }
+
+    @Tag("long")
+    @Test
+    void shouldSelectTheLastValueWhenLongTestsRun() {
+        assertThat(Tier.select("quick", "slow", "all")).isEqualTo("all");
     }
 }
