@@ -60,8 +60,9 @@
     <test.jvm>-ea -Xmx2g -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pages} ${test.unsafe} ${test.options}</test.jvm>
     <!-- Set by the profile "huge-pages". -->
     <test.pages/>
-    <!-- Set by the profile "unsafe-warnings". -->
-    <test.unsafe/>
+    <!-- The use of sun.misc.Unsafe prints a warning. Byte Buddy and Kryo, which AssertJ and Redisson use, can do without
+         it. Only the modules with Chronicle Map allow it, so that a use elsewhere still shows. -->
+    <test.unsafe>-Dnet.bytebuddy.safe=true -Dkryo.unsafe=false</test.unsafe>
     <!-- Further options for every test JVM, such as another java.io.tmpdir, which a JVM reads only at its start. -->
     <test.options/>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
@@ -74,14 +75,13 @@
     <test.quiet>true</test.quiet>
     <!-- JVM options that a plugin adds to the tests, such as a coverage agent. The command line cannot set them. -->
     <measured/>
-    <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
-    <chronicle.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.opens>
-    <chronicle.flags>${chronicle.opens}</chronicle.flags>
-    <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
+    <!-- The JVM flags that Chronicle Map needs. -->
+    <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</chronicle.flags>
+    <!-- JUnit tags that Surefire leaves out. The profile "slow" shortens the list. The profile "long" and -Dtest clear it. -->
     <excludedGroups>slow,long</excludedGroups>
     <!-- Test classes that are static analysis. Only the profile "lint" and -Dtest run them. -->
     <test.lintOnly>**/*ArchitectureTest.java</test.lintOnly>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- False in the modules that every deployment loads: inflating their classes takes 5% of a cold start. -->
     <jar.compress>true</jar.compress>
@@ -115,8 +115,8 @@
     <spring-integration.version>7.2.1</spring-integration.version>
     <spring-session.version>4.2.0</spring-session.version>
 
-    <!-- Tests. -Djunit.version=6.1.3 compiles and runs them with JUnit 6. -->
-    <junit.version>5.14.5</junit.version>
+    <!-- Tests. -->
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -124,22 +124,22 @@
     <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- 2.42.0 is the last Error Prone that runs on JDK 17. Palantir 2.80.0 runs on both 17 and 25. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <doclint>all,-missing</doclint>
-    <palantir.version>2.80.0</palantir.version>
-    <warnings.arg>-nowarn</warnings.arg>
+    <palantir.version>2.103.0</palantir.version>
+    <!-- For the profile "lint". The first warning hides later findings: -Dwarnings.arg=-Xlint:all shows all of them. -->
+    <warnings.arg>-Werror</warnings.arg>
     <!-- A pattern for the files that Error Prone skips. .ci/changed extends it to the unchanged modules. -->
     <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
     <!-- Disabled: style checks, and checks that conflict with the deliberate use of preallocated exceptions, byte
-         arrays and ordinals. Every other finding fails the build. -->
+         arrays, ordinals and sentinel objects. Every other finding fails the build. -->
     <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:${errorprone.excluded}
       -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF
       -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineMeSuggester:OFF
       -Xep:StaticAssignmentOfThrowable:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF
       -Xep:ByteBufferBackingArray:OFF -Xep:StringSplitter:OFF -Xep:RedundantControlFlow:OFF -Xep:EqualsGetClass:OFF
-      -Xep:TypeParameterUnusedInFormals:OFF -Xep:ImmutableEnumChecker:OFF
+      -Xep:TypeParameterUnusedInFormals:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ReferenceEquality:OFF
       -Xep:StringConcatToTextBlock:OFF -Xep:DoNotCallSuggester:OFF -Xep:CanonicalDuration:OFF
       -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF</errorprone.flags>
   </properties>
@@ -380,7 +380,8 @@
                     <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
+                    <message>clusterjar needs JDK 25 or later, but Maven runs on JDK ${java.version}. Set JAVA_HOME to a newer JDK.</message>
                   </requireJavaVersion>
                 </rules>
               </configuration>
@@ -511,18 +512,6 @@
         <test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
       </properties>
     </profile>
-    <!-- From JDK 24, the use of sun.misc.Unsafe prints a warning. Byte Buddy and Kryo, which AssertJ and Redisson use,
-         can do without it. Only the modules with Chronicle Map allow it, so that a use elsewhere still shows. -->
-    <profile>
-      <id>unsafe-warnings</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.unsafe>-Dnet.bytebuddy.safe=true -Dkryo.unsafe=false</test.unsafe>
-        <chronicle.flags>${chronicle.opens} --sun-misc-unsafe-memory-access=allow</chronicle.flags>
-      </properties>
-    </profile>
     <!-- README's install command attaches the sources, from which an IDE shows the Javadoc. -->
     <profile>
       <id>sources</id>
@@ -548,8 +537,7 @@
         <module>samples/billing</module>
       </modules>
     </profile>
-    <!-- Adds the tests tagged "slow" or "long", and the samples, which inherit nothing from this POM. Modules add runs
-         with older libraries under the same name. -->
+    <!-- Adds the tests tagged "slow", and the samples, which inherit nothing from this POM. -->
     <profile>
       <id>slow</id>
       <modules>
@@ -559,9 +547,17 @@
         <module>samples/shop</module>
       </modules>
       <properties>
-        <excludedGroups/>
+        <excludedGroups>long</excludedGroups>
         <test.forks>2</test.forks>
         <test.jit>${test.jit.slow}</test.jit>
+      </properties>
+    </profile>
+    <!-- -Pslow,long adds the tests tagged "long". Modules add runs with older libraries under the same name. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excludedGroups/>
+        <test.timeout.seconds>10800</test.timeout.seconds>
       </properties>
     </profile>
     <!-- A test that -Dtest selects runs even if it is slow. The modules that -am adds need no matching test. -->
@@ -728,17 +724,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Warnings are errors on JDK 17 only, because later compilers add lints. The first warning hides later
-        findings: -Dwarnings.arg=-Xlint:all shows all of them without failing. -->
-    <profile>
-      <id>warnings-are-errors</id>
-      <activation>
-        <jdk>[17,18)</jdk>
-      </activation>
-      <properties>
-        <warnings.arg>-Werror</warnings.arg>
-      </properties>
     </profile>
     <!-- Adds the source and Javadoc jars, and fails on a Javadoc warning: mvn -B -Pdocs -DskipTests package. -->
     <profile>

@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.clusterjar.junit5</module.name>
+    <!-- The last JUnit 5, so that the extension uses nothing that only JUnit 6 has. -->
+    <junit.version>5.14.5</junit.version>
     <!-- The previous major version of each client. The tests in io.clusterjar.clients also run with these. -->
     <jedis.older.version>7.5.3</jedis.older.version>
     <lettuce.older.version>6.8.2.RELEASE</lettuce.older.version>

@@ -19,8 +19,6 @@
     <module.name>io.clusterjar.spring</module.name>
     <!-- CI overrides this, because the module is on its longest chain. -->
     <test.forks.spring>${test.forks}</test.forks.spring>
-    <!-- Spring Boot 4 tests run on JUnit 6. -->
-    <junit.version>6.1.3</junit.version>
     <!-- The previous major version. All tests that do not need Spring Boot 4 beans also run with it. -->
     <spring-boot.older.version>3.5.16</spring-boot.older.version>
     <!-- The version that the newer Spring Boot manages. -->

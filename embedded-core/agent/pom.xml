@@ -20,8 +20,6 @@
     <!-- CI overrides this, because the module is on its longest chain. -->
     <test.forks.agent>${test.forks}</test.forks.agent>
     <test.forks>2</test.forks>
-    <!-- Spring Boot 4 tests run on JUnit 6. -->
-    <junit.version>6.1.3</junit.version>
     <!-- The previous major version of Lettuce, which uses Netty 4.1. -->
     <lettuce.older.version>6.8.2.RELEASE</lettuce.older.version>
     <awaitility.version>4.4.1</awaitility.version>

@@ -21,9 +21,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The versions that Spring Boot manages. -->
+    <!-- The version that Spring Boot manages. -->
     <h2.version>2.5.252</h2.version>
-    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencies>
