@@ -217,17 +217,16 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private static void checkOption(String option, String value) {
         boolean isNumber = value.matches("[0-9]{1,15}");
         long number = isNumber ? Long.parseLong(value) : -1;
-        String expected =
-                switch (option) {
-                    case "down-after-milliseconds", "failover-timeout", "parallel-syncs" ->
-                        number > 0 ? "" : "a number of 1 or more";
-                    case "master-reboot-down-after-period" -> isNumber ? "" : "a number of 0 or more";
-                    case "announce-port" ->
-                        isNumber && number <= Address.MAX_PORT ? "" : "a number from 0 to " + Address.MAX_PORT;
-                    case "deny-scripts-reconfig", "resolve-hostnames", "announce-hostnames" ->
-                        value.matches("(?i)yes|no") ? "" : "yes or no";
-                    default -> "";
-                };
+        String expected = switch (option) {
+            case "down-after-milliseconds", "failover-timeout", "parallel-syncs" ->
+                number > 0 ? "" : "a number of 1 or more";
+            case "master-reboot-down-after-period" -> isNumber ? "" : "a number of 0 or more";
+            case "announce-port" ->
+                isNumber && number <= Address.MAX_PORT ? "" : "a number from 0 to " + Address.MAX_PORT;
+            case "deny-scripts-reconfig", "resolve-hostnames", "announce-hostnames" ->
+                value.matches("(?i)yes|no") ? "" : "yes or no";
+            default -> "";
+        };
         if (!expected.isEmpty()) {
             throw new IllegalArgumentException(option + "=" + value + " is not " + expected);
         }

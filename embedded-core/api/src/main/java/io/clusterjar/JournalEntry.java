@@ -200,12 +200,11 @@ public final class JournalEntry {
 
     @Override
     public String toString() {
-        String context =
-                switch (source()) {
-                    case CLIENT -> "";
-                    case TRANSACTION -> "in EXEC: ";
-                    case SCRIPT -> "in a script: ";
-                };
+        String context = switch (source()) {
+            case CLIENT -> "";
+            case TRANSACTION -> "in EXEC: ";
+            case SCRIPT -> "in a script: ";
+        };
         String truncated = ReportText.truncate(JournalText.request(exchange), MAX_DISPLAY_CHARS);
         return TIME_OF_DAY.format(time()) + " " + clientLabel() + " > " + exchange.node() + ": " + context + truncated
                 + " -> "

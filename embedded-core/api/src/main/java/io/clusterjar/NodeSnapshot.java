@@ -50,11 +50,14 @@ public final class NodeSnapshot {
         }
         NodeInspector inspector = managed.redisNode().inspector();
         Map<String, Optional<ClusterNode>> targets = new HashMap<>();
-        inspector.migratingSlots().forEach((slot, id) -> targets.computeIfAbsent(
-                        id, unused -> deployment.nodes().stream()
-                                .filter(other -> other.id().equals(id))
-                                .findFirst())
-                .ifPresent(target -> migrating.put(slot, target)));
+        inspector
+                .migratingSlots()
+                .forEach((slot, id) -> targets.computeIfAbsent(
+                                id,
+                                unused -> deployment.nodes().stream()
+                                        .filter(other -> other.id().equals(id))
+                                        .findFirst())
+                        .ifPresent(target -> migrating.put(slot, target)));
     }
 
     private static List<ClusterNode> peersAt(ClusterNode node, Set<Address> some, Set<Address> more) {

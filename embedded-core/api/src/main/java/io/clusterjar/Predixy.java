@@ -191,9 +191,10 @@ public final class Predixy extends ProxySpec {
             seeds(deployment)
                     .forEach(sentinel -> out.append("+ ").append(sentinel).append('\n'));
             out.append("}\n");
-            deployment.topology().masterNames().forEach(name -> out.append("Group ")
-                    .append(name)
-                    .append(" {\n}\n"));
+            deployment
+                    .topology()
+                    .masterNames()
+                    .forEach(name -> out.append("Group ").append(name).append(" {\n}\n"));
         } else {
             out.append("StandaloneServerPool {\nRefreshMethod fixed\n").append(password);
             for (int i = 0; i < groups.size(); i++) {

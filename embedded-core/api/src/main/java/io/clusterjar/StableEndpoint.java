@@ -75,11 +75,13 @@ public final class StableEndpoint {
      * which may be down. The list omits an address that no node has any longer.
      */
     public List<ClusterNode> nodes() {
-        return deployment.internal().queryEvenIfClosed(() -> record.floating().targets().stream()
-                .map(deployment.internal().serverRegistry()::nodeAt)
-                .flatMap(Optional::stream)
-                .map(deployment::nodeHandle)
-                .toList());
+        return deployment
+                .internal()
+                .queryEvenIfClosed(() -> record.floating().targets().stream()
+                        .map(deployment.internal().serverRegistry()::nodeAt)
+                        .flatMap(Optional::stream)
+                        .map(deployment::nodeHandle)
+                        .toList());
     }
 
     @Override

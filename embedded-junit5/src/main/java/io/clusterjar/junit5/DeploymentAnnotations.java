@@ -39,9 +39,10 @@ final class DeploymentAnnotations {
 
     /** Returns the nearest declaration. Each test of {@link ForEachServerVersion} declares its own copy of it. */
     static Optional<Declaration> find(ExtensionContext context) {
-        return findNearest(context).map(nearest -> ServerVersionTemplate.versionOf(context)
-                .map(version -> new Declaration(nearest.request().withVersion(version), context))
-                .orElse(nearest));
+        return findNearest(context)
+                .map(nearest -> ServerVersionTemplate.versionOf(context)
+                        .map(version -> new Declaration(nearest.request().withVersion(version), context))
+                        .orElse(nearest));
     }
 
     private static Optional<Declaration> findNearest(ExtensionContext context) {

@@ -191,9 +191,11 @@ final class ParameterRequest {
 
     /** Returns the stable endpoint that {@code @Node} names, if it names one. */
     Optional<StableEndpoint> namedEndpoint() {
-        return parameter.findAnnotation(Node.class).flatMap(node -> deployment().stableEndpoints().stream()
-                .filter(endpoint -> endpoint.name().equals(node.value()))
-                .findFirst());
+        return parameter
+                .findAnnotation(Node.class)
+                .flatMap(node -> deployment().stableEndpoints().stream()
+                        .filter(endpoint -> endpoint.name().equals(node.value()))
+                        .findFirst());
     }
 
     Optional<String> masterName() {

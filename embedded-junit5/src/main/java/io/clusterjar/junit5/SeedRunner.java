@@ -102,8 +102,11 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
                     }
                 }));
         try {
-            SeedReport.check(result, prepared.run(), context, failure -> request.simulation()
-                    .workload(run -> {
+            SeedReport.check(
+                    result,
+                    prepared.run(),
+                    context,
+                    failure -> request.simulation().workload(run -> {
                         SimulatedParameters.close(shrinkingResources); // Resources of the previous run.
                         run.thread(method.getExecutable().getName(), () -> rerun(run, failure, method, context));
                     }));

@@ -121,8 +121,9 @@ class ClusterAssertionsTest {
 
         assertThat(cluster).masterOf(KEY).isNot(old);
         assertThatExceptionOfType(AwaitTimeoutException.class)
-                .isThrownBy(() -> cluster.await().atMost(Duration.ofMillis(50)).untilAsserted(() -> assertThat(old)
-                        .isMaster()))
+                .isThrownBy(() -> cluster.await()
+                        .atMost(Duration.ofMillis(50))
+                        .untilAsserted(() -> assertThat(old).isMaster()))
                 .withMessageContaining("to be running, but it is down")
                 .withMessageContaining("Timed out after 50ms")
                 .withCauseInstanceOf(AssertionError.class);

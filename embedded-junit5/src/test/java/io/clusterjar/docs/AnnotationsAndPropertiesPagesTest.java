@@ -27,8 +27,9 @@ class AnnotationsAndPropertiesPagesTest {
                 .filter(section -> section.contains("`@" + annotation.getSimpleName() + "`"))
                 .collect(Collectors.joining());
 
-        assertThat(annotation.getDeclaredMethods()).extracting(Method::getName).allSatisfy(name -> assertThat(sections)
-                .contains("\n| `" + name + "` |"));
+        assertThat(annotation.getDeclaredMethods())
+                .extracting(Method::getName)
+                .allSatisfy(name -> assertThat(sections).contains("\n| `" + name + "` |"));
     }
 
     @ParameterizedTest

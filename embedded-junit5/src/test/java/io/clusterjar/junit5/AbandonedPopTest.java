@@ -29,8 +29,9 @@ class AbandonedPopTest {
 
             injectFault(redis);
             var pop = connection.async().brpop(600, "jobs");
-            redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            redis.await()
+                    .untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
+                            .contains("blocked_clients:1"));
             pop.cancel(true);
         }
     }

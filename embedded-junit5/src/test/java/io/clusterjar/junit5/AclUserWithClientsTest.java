@@ -92,9 +92,10 @@ class AclUserWithClientsTest {
         try {
             redisson.getBucket("app:k", StringCodec.INSTANCE).set("before");
             failOver(cluster);
-            cluster.await().untilAsserted(() -> assertThat(
-                            redisson.getBucket("app:k", StringCodec.INSTANCE).get())
-                    .isEqualTo("before"));
+            cluster.await()
+                    .untilAsserted(() -> assertThat(redisson.getBucket("app:k", StringCodec.INSTANCE)
+                                    .get())
+                            .isEqualTo("before"));
             assertThatThrownBy(
                             () -> redisson.getBucket("k", StringCodec.INSTANCE).get())
                     .hasMessageContaining("NOPERM No permissions to access a key");

@@ -93,12 +93,11 @@ class ClusterFailoverStepsTest {
         cluster.await().replicated();
         cluster.clock().freeze();
         master.crash();
-        BooleanSupplier reached =
-                switch (step) {
-                    case CRASHED -> () -> true;
-                    case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
-                    case FAIL, ELECTED -> () -> others.stream().allMatch(node -> node.seesFailed(master));
-                };
+        BooleanSupplier reached = switch (step) {
+            case CRASHED -> () -> true;
+            case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
+            case FAIL, ELECTED -> () -> others.stream().allMatch(node -> node.seesFailed(master));
+        };
         assertThat(cluster.clock().advanceUntil(reached, Duration.ofMinutes(1))).isTrue();
         if (step == Step.ELECTED) {
             cluster.network()

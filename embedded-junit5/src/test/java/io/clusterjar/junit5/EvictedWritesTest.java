@@ -210,8 +210,10 @@ class EvictedWritesTest {
             thief.execute("CLUSTER", "BUMPEPOCH");
             assertInconclusive();
         }
-        cluster.await().until("the key is deleted", () -> master.execute("CLUSTER", "COUNTKEYSINSLOT", slot)
-                .equals(0L));
+        cluster.await()
+                .until(
+                        "the key is deleted",
+                        () -> master.execute("CLUSTER", "COUNTKEYSINSLOT", slot).equals(0L));
         assertInconclusive();
     }
 }

@@ -48,8 +48,9 @@ class FailureMessageLengthTest {
     static class AwaitCase {
         @Test
         void fails(EmbeddedCluster cluster) {
-            cluster.await().atMost(Duration.ofMillis(1)).untilAsserted(() -> ClusterAssertions.assertThat(cluster)
-                    .hasMasters(2));
+            cluster.await()
+                    .atMost(Duration.ofMillis(1))
+                    .untilAsserted(() -> ClusterAssertions.assertThat(cluster).hasMasters(2));
         }
     }
 

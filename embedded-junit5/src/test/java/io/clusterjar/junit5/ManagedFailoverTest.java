@@ -54,13 +54,12 @@ class ManagedFailoverTest {
             ClusterNode old = redis.node(0);
             old.execute("SET", "k", "v");
             redis.await().replicated();
-            Fault fault =
-                    switch (kind) {
-                        case "crash" -> old.crash();
-                        case "power" -> old.crash(CrashMode.POWER_LOSS);
-                        case "pause" -> old.pause();
-                        default -> redis.network().isolate(old);
-                    };
+            Fault fault = switch (kind) {
+                case "crash" -> old.crash();
+                case "power" -> old.crash(CrashMode.POWER_LOSS);
+                case "pause" -> old.pause();
+                default -> redis.network().isolate(old);
+            };
 
             redis.clock().advance(DETECTION.minusMillis(1));
             assertThat(redis.replicas()).hasSize(2);

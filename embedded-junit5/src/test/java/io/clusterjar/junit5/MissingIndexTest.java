@@ -42,8 +42,9 @@ class MissingIndexTest {
 
             DataCleanup.healAndFlush(redis);
 
-            assertThat(redis.nodes()).allSatisfy(node -> assertThat(node.execute("FT.DICTDUMP", "brands"))
-                    .isEqualTo(List.of("acme")));
+            assertThat(redis.nodes())
+                    .allSatisfy(node ->
+                            assertThat(node.execute("FT.DICTDUMP", "brands")).isEqualTo(List.of("acme")));
             master.execute("HSET", "new", "name", "boot");
             redis.await().replicated();
             assertThat(redis.nodes())

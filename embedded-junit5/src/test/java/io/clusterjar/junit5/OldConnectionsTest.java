@@ -52,9 +52,10 @@ class OldConnectionsTest {
             }
         }
         redis.await().fastForward().node(old).isReplicaOf(redis.node(1));
-        redis.await().until("the endpoint has moved", () -> redis.primaryEndpoint()
-                .nodes()
-                .equals(List.of(redis.node(1))));
+        redis.await()
+                .until(
+                        "the endpoint has moved",
+                        () -> redis.primaryEndpoint().nodes().equals(List.of(redis.node(1))));
     }
 
     @ParameterizedTest

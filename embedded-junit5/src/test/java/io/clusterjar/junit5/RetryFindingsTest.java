@@ -90,9 +90,11 @@ class RetryFindingsTest {
         }
         if (stall == Stall.SLOW_REPLIES || stall == Stall.CUT_REPLIES) {
             awaitCount(redis, 1);
-            redis.await().until("the node has seen the close", () -> !String.valueOf(
-                            redis.node(0).execute("CLIENT", "LIST"))
-                    .contains("cmd=incr"));
+            redis.await()
+                    .until(
+                            "the node has seen the close",
+                            () -> !String.valueOf(redis.node(0).execute("CLIENT", "LIST"))
+                                    .contains("cmd=incr"));
         }
         fault.close();
         awaitCount(redis, 1);
@@ -138,9 +140,10 @@ class RetryFindingsTest {
         timeOut(redis, Stall.PAUSE);
 
         assertThat(findings(redis)).containsExactly("1 command was executed after the client gave up");
-        redis.await().untilAsserted(() -> assertThat(redis.writeCounts())
-                .singleElement()
-                .matches(counts -> counts.acknowledged() == 0 && counts.unanswered() == 1));
+        redis.await()
+                .untilAsserted(() -> assertThat(redis.writeCounts())
+                        .singleElement()
+                        .matches(counts -> counts.acknowledged() == 0 && counts.unanswered() == 1));
         redis.node(0).crash();
         assertThat(redis.lostWrites()).isEmpty();
     }

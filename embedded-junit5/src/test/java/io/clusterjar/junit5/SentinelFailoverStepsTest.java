@@ -148,13 +148,12 @@ class SentinelFailoverStepsTest {
         redis.await().replicated();
         redis.clock().freeze();
         master.crash();
-        BooleanSupplier reached =
-                switch (step) {
-                    case CRASHED -> () -> true;
-                    case SUBJECTIVELY_DOWN -> any(sentinel -> sentinel.suspects(master));
-                    case OBJECTIVELY_DOWN -> any(sentinel -> sentinel.seesDown(NAME));
-                    case PROMOTED -> () -> redis.masterNamed(NAME) != master;
-                };
+        BooleanSupplier reached = switch (step) {
+            case CRASHED -> () -> true;
+            case SUBJECTIVELY_DOWN -> any(sentinel -> sentinel.suspects(master));
+            case OBJECTIVELY_DOWN -> any(sentinel -> sentinel.seesDown(NAME));
+            case PROMOTED -> () -> redis.masterNamed(NAME) != master;
+        };
         assertThat(redis.clock().advanceUntil(reached, Duration.ofMinutes(10))).isTrue();
         refresh.run();
         redis.await().fastForward().masterNamed(NAME).isNot(master);

@@ -143,8 +143,9 @@ class ServerVersionsTest {
     @Test
     void shouldRefuseInvalidDeclarations() {
         assertThat(CaseRunner.failure(WithoutDeployment.class)).hasMessageContaining("requires @RedisCluster");
-        assertThat(CaseRunner.failures(TwoTemplates.class)).isNotEmpty().allMatch(failure -> failure.getMessage()
-                .contains("cannot be combined with @RepeatedTest"));
+        assertThat(CaseRunner.failures(TwoTemplates.class))
+                .isNotEmpty()
+                .allMatch(failure -> failure.getMessage().contains("cannot be combined with @RepeatedTest"));
         assertThat(CaseRunner.failure(TwoVersions.class)).hasMessageContaining("must contain at most one version");
     }
 

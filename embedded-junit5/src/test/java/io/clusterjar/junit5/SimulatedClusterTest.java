@@ -82,8 +82,9 @@ class SimulatedClusterTest {
         assertThat(client.get("k")).isEqualTo("v");
         assertThat(catchOf(() -> jedis.get("k"))).isInstanceOf(JedisException.class);
         assertThat(catchOf(() -> z1.get("k"))).isInstanceOf(JedisException.class);
-        run.schedule(Duration.ofMillis(1), () -> assertThat(catchOf(() -> jedis.get("k")))
-                .hasStackTraceContaining("Cannot wait inside a task"));
+        run.schedule(
+                Duration.ofMillis(1),
+                () -> assertThat(catchOf(() -> jedis.get("k"))).hasStackTraceContaining("Cannot wait inside a task"));
         run.sleep(Duration.ofSeconds(1));
     }
 
@@ -322,8 +323,9 @@ class SimulatedClusterTest {
     void shouldReportTheStackWhenATestTimesOut() {
         Throwable failure = failure(run(StuckCase.class));
         assertThat(failure).isInstanceOf(TimeoutException.class);
-        assertThat(failure.getSuppressed()).anyMatch(suppressed -> String.valueOf(suppressed.getMessage())
-                .contains("SimulatedClusterTest$StuckCase.waitsForReal"));
+        assertThat(failure.getSuppressed())
+                .anyMatch(suppressed -> String.valueOf(suppressed.getMessage())
+                        .contains("SimulatedClusterTest$StuckCase.waitsForReal"));
     }
 
     static class BadSeedsCase {

@@ -123,8 +123,11 @@ final class ApplicationConnector {
             // Among customizers of equal order, Spring calls a singleton after those with a bean definition.
             beans.registerSingleton(
                     "embeddedRedisRedissonCustomizer",
-                    Proxies.customizer(customizer, Ordered.LOWEST_PRECEDENCE, config -> new RedissonConfig(config)
-                            .redirectTo(deployment.get(), context.getEnvironment())));
+                    Proxies.customizer(
+                            customizer,
+                            Ordered.LOWEST_PRECEDENCE,
+                            config ->
+                                    new RedissonConfig(config).redirectTo(deployment.get(), context.getEnvironment())));
         }
         return connector;
     }

@@ -99,9 +99,11 @@ final class ClockBeans {
         /** Registered before the factory, so shut down after it. */
         private ClientResources createResources(String factoryName) {
             ClientResources resources = ClientResources.create();
-            beans.registerDisposableBean("embeddedRedisClientResources." + factoryName, () -> resources
-                    .shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)
-                    .await(SHUTDOWN_SECONDS, TimeUnit.SECONDS));
+            beans.registerDisposableBean(
+                    "embeddedRedisClientResources." + factoryName,
+                    () -> resources
+                            .shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)
+                            .await(SHUTDOWN_SECONDS, TimeUnit.SECONDS));
             return resources;
         }
     }

@@ -31,12 +31,11 @@ final class ConnectionDetailsBean {
         topology.put("getSslBundle", bundle);
         topology.put("getDatabase", login.database());
         ConnectionInfo info = ConnectionProperties.connectionInfo(deployment, environment);
-        String member =
-                switch (info.mode()) {
-                    case CLUSTER -> "Cluster";
-                    case SENTINEL -> "Sentinel";
-                    case STANDALONE -> "Standalone";
-                };
+        String member = switch (info.mode()) {
+            case CLUSTER -> "Cluster";
+            case SENTINEL -> "Sentinel";
+            case STANDALONE -> "Standalone";
+        };
         if (info.mode() == DeploymentMode.STANDALONE) {
             topology.put("getHost", info.seeds().get(0).host());
             topology.put("getPort", info.seeds().get(0).port());

@@ -162,8 +162,11 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
                 return clientUsedBy(container) == null ? null : new MessageListenerRecovery(container, deployment);
             } else if (object instanceof StreamMessageListenerContainer || object instanceof Subscription) {
                 listenerOwners.add(() -> object);
-                StreamListenerRecovery listeners =
-                        new StreamListenerRecovery(object, deployment, context, () -> listenerOwners.stream()
+                StreamListenerRecovery listeners = new StreamListenerRecovery(
+                        object,
+                        deployment,
+                        context,
+                        () -> listenerOwners.stream()
                                 .flatMap(owner -> StreamListenerTask.withSiblings(new Reflected(owner.get()))));
                 context.addApplicationListener(listeners);
                 return listeners;

@@ -187,12 +187,15 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 "its executor has another thread for a listener whose thread waits for a closed client",
                 () -> abandoned.stream().allMatch(it -> it.isCancelled() || it.reads() > 0));
         // A listener without a group misses the entries before its next read. It never blocks without a poll timeout.
-        Polling.atMost(STEP_TIMEOUT, "its stream listeners read", () -> all.stream()
-                .allMatch(it -> it.isCancelled()
-                        || !isWanted(it)
-                        || it.reads() > 2
-                        || BlockedPoll.of(it.key(), deployment).size()
-                                >= expectedPolls(it, local, endedPolls.getOrDefault(it, 0))));
+        Polling.atMost(
+                STEP_TIMEOUT,
+                "its stream listeners read",
+                () -> all.stream()
+                        .allMatch(it -> it.isCancelled()
+                                || !isWanted(it)
+                                || it.reads() > 2
+                                || BlockedPoll.of(it.key(), deployment).size()
+                                        >= expectedPolls(it, local, endedPolls.getOrDefault(it, 0))));
         requireReads(local);
     }
 

@@ -78,8 +78,9 @@ class AbandonedCommandTest {
     }
 
     private void awaitBlockedClient() {
-        redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
-                .contains("blocked_clients:1"));
+        redis.await()
+                .untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
+                        .contains("blocked_clients:1"));
     }
 
     @SuppressWarnings("unchecked") // Generic varargs.

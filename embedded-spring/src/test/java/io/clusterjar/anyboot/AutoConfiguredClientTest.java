@@ -272,8 +272,9 @@ class AutoConfiguredClientTest {
                                 "ssl",
                                 type,
                                 () -> Application.implement(
-                                        type, Map.of(), builder -> ((LettuceClientConfigurationBuilder) builder)
-                                                .useSsl()));
+                                        type,
+                                        Map.of(),
+                                        builder -> ((LettuceClientConfigurationBuilder) builder).useSsl()));
             }
             case REDISSON_YAML -> application.property("spring.redis.redisson.config", redissonYaml());
             case REDISSON_FILE ->

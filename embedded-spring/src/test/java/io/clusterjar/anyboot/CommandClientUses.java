@@ -97,11 +97,14 @@ final class CommandClientUses implements AutoCloseable {
     private void addSpringData(StringRedisTemplate template, ReactiveStringRedisTemplate reactive) {
         RedisScript<Long> script = RedisScript.of(SCRIPT, Long.class);
         add("Spring Data script", () -> template.execute(script, List.of(KEY)));
-        add("Spring Data reactive script", () -> reactive.execute(script, List.of(KEY))
-                .blockLast());
-        add("Spring Data pipeline", () -> template.executePipelined((RedisCallback<Object>)
-                        connection -> connection.stringCommands().incr(KEY_BYTES))
-                .get(0));
+        add(
+                "Spring Data reactive script",
+                () -> reactive.execute(script, List.of(KEY)).blockLast());
+        add(
+                "Spring Data pipeline",
+                () -> template.executePipelined((RedisCallback<Object>)
+                                connection -> connection.stringCommands().incr(KEY_BYTES))
+                        .get(0));
     }
 
     @Override

@@ -105,8 +105,9 @@ class ContextCleanupTest {
     }
 
     private static void awaitBlockedClients(EmbeddedRedis redis, int count) {
-        redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
-                .contains("blocked_clients:" + count));
+        redis.await()
+                .untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
+                        .contains("blocked_clients:" + count));
     }
 
     @SpringJUnitConfig(OwnGroup.class)

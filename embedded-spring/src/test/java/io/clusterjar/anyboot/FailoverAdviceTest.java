@@ -92,8 +92,10 @@ class FailoverAdviceTest {
         ClusterNode old = application.failOver(master -> master.crash(CrashMode.POWER_LOSS));
         EmbeddedSentinel redis = (EmbeddedSentinel) application.deployment();
         // Lettuce asks one sentinel, which could still name the old master.
-        redis.await().fastForward().untilAsserted(() -> assertThat(redis.sentinels())
-                .allMatch(it -> it.masterNamed("mymaster").equals(Optional.of(application.master()))));
+        redis.await()
+                .fastForward()
+                .untilAsserted(() -> assertThat(redis.sentinels())
+                        .allMatch(it -> it.masterNamed("mymaster").equals(Optional.of(application.master()))));
         old.restart();
         application.writeWithRetry();
 
@@ -316,9 +318,11 @@ class FailoverAdviceTest {
     @Test
     void shouldClaimNoFaultAfterAManualFailoverUnderSentinel() {
         start(lettuce(Sentinel.class));
-        application.failOver(master -> sentinel().await().fastForward().untilAsserted(() -> assertThat(
-                        sentinel().sentinel(0).execute("SENTINEL", "FAILOVER", "mymaster"))
-                .isEqualTo("OK")));
+        application.failOver(master -> sentinel()
+                .await()
+                .fastForward()
+                .untilAsserted(() -> assertThat(sentinel().sentinel(0).execute("SENTINEL", "FAILOVER", "mymaster"))
+                        .isEqualTo("OK")));
 
         assertThat(application.advice()).contains(READ_FROM).doesNotContain("paused", "unreachable");
     }

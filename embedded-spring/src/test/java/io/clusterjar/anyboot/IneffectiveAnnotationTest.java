@@ -187,8 +187,9 @@ class IneffectiveAnnotationTest {
     }
 
     private static void assertFails(Class<?> type, String remedy) {
-        assertThat(Cases.failures(type)).hasSize(1).allSatisfy(it -> assertThat(it)
-                .hasMessageContaining(remedy));
+        assertThat(Cases.failures(type))
+                .hasSize(1)
+                .allSatisfy(it -> assertThat(it).hasMessageContaining(remedy));
     }
 
     @ParameterizedTest

@@ -57,8 +57,9 @@ enum Leftover {
             }
             case DELAYED_REQUESTS -> redis.when(RequestPattern.command("GET")).delay(Duration.ofMinutes(5));
             case DELAYED_POLLS ->
-                List.of("BRPOP", "XREADGROUP", "SET").forEach(name -> redis.when(RequestPattern.command(name))
-                        .delay(Duration.ofMinutes(5)));
+                List.of("BRPOP", "XREADGROUP", "SET")
+                        .forEach(
+                                name -> redis.when(RequestPattern.command(name)).delay(Duration.ofMinutes(5)));
             case CLIENT_PAUSE -> master.execute("CLIENT", "PAUSE", "300000");
             case PLANNED_CHANGE -> moveAway(redis, key, master);
         }

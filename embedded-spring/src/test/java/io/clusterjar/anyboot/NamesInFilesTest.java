@@ -67,9 +67,11 @@ class NamesInFilesTest {
                 redisson(Users.class, config -> config.useSingleServer().setAddress("redis://shop-app:x@127.0.0.1:1")),
                 "user 'shop-app'");
         assertFails(
-                redisson(Masters.class, config -> config.useSentinelServers()
-                        .setMasterName("mymaster")
-                        .addSentinelAddress("redis://127.0.0.1:1")),
+                redisson(
+                        Masters.class,
+                        config -> config.useSentinelServers()
+                                .setMasterName("mymaster")
+                                .addSentinelAddress("redis://127.0.0.1:1")),
                 "master 'mymaster'");
     }
 

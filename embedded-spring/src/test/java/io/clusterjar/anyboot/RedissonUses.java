@@ -231,8 +231,11 @@ public final class RedissonUses implements AutoCloseable {
     }
 
     private void addServices() {
-        add("script", "v", () -> client.getScript(StringCodec.INSTANCE)
-                .eval(RScript.Mode.READ_WRITE, "return 'v'", RScript.ReturnType.VALUE));
+        add(
+                "script",
+                "v",
+                () -> client.getScript(StringCodec.INSTANCE)
+                        .eval(RScript.Mode.READ_WRITE, "return 'v'", RScript.ReturnType.VALUE));
         add("function", 1, () -> {
             client.getFunction().load("shop", "redis.register_function('one', function() return 1 end)");
             return client.getFunction().list().size();
@@ -244,9 +247,12 @@ public final class RedissonUses implements AutoCloseable {
                     .size();
         });
         client.getRemoteService().register(Greeter.class, name -> "Hello " + name);
-        add("remote service", "Hello v", () -> client.getRemoteService()
-                .get(Greeter.class, 1, MINUTES, 1, MINUTES)
-                .greet("v"));
+        add(
+                "remote service",
+                "Hello v",
+                () -> client.getRemoteService()
+                        .get(Greeter.class, 1, MINUTES, 1, MINUTES)
+                        .greet("v"));
         // No worker runs the tasks: Redisson 3.21 occasionally loses a result, also with only FLUSHALL between runs.
         var executor = client.getExecutorService("tasks");
         add("executor", true, () -> executor.hasTask(executor.submit(new Task()).getTaskId()));

@@ -51,8 +51,9 @@ class SecondRunTest {
         Stream<Arguments> runs() {
             Map<String, Executable> uses = new LinkedHashMap<>(redisson.byName);
             uses.putAll(others.byName);
-            return uses.entrySet().stream().flatMap(use -> Stream.of(1, 2)
-                    .map(run -> Arguments.of(use.getKey() + ", run " + run, use.getValue())));
+            return uses.entrySet().stream()
+                    .flatMap(use ->
+                            Stream.of(1, 2).map(run -> Arguments.of(use.getKey() + ", run " + run, use.getValue())));
         }
 
         @ParameterizedTest(name = "{0}")

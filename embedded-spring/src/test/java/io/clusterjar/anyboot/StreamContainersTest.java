@@ -49,8 +49,9 @@ class StreamContainersTest {
     }
 
     private static void awaitPolls(EmbeddedRedis redis, int count) {
-        redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
-                .contains("blocked_clients:" + count));
+        redis.await()
+                .untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
+                        .contains("blocked_clients:" + count));
     }
 
     @SpringJUnitConfig(Listeners.class)

@@ -300,8 +300,10 @@ class UnconnectedApplicationTest {
     void shouldFailWhenRedissonUsesAnotherServer() {
         try (EmbeddedRedis other = EmbeddedRedis.builder().start()) {
             System.setProperty("cache.port", String.valueOf(other.port()));
-            assertThat(Cases.failures(WithRedisson.class)).hasSize(2).allSatisfy(it -> assertThat(it)
-                    .hasMessageContainingAll("'redisson' uses " + HOST + ":" + other.port(), "@EmbeddedRedis"));
+            assertThat(Cases.failures(WithRedisson.class))
+                    .hasSize(2)
+                    .allSatisfy(it -> assertThat(it)
+                            .hasMessageContainingAll("'redisson' uses " + HOST + ":" + other.port(), "@EmbeddedRedis"));
         } finally {
             System.clearProperty("cache.port");
         }
@@ -310,8 +312,9 @@ class UnconnectedApplicationTest {
     @ParameterizedTest
     @ValueSource(classes = {Fails.class, FailsInSetUp.class})
     void shouldNameTheSpringAnnotationOnceWhenATestFails(Class<?> type) {
-        assertThat(Cases.failures(type)).isNotEmpty().allSatisfy(it -> assertThat(text(it))
-                .containsOnlyOnce("@EmbeddedRedisStandalone"));
+        assertThat(Cases.failures(type))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(text(it)).containsOnlyOnce("@EmbeddedRedisStandalone"));
     }
 
     @ParameterizedTest

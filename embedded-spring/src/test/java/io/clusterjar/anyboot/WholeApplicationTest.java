@@ -49,8 +49,9 @@ class WholeApplicationTest {
         master.crash();
         deployment.await().fastForward().masterOf(masterKey).isNot(master);
 
-        deployment.await().untilAsserted(() -> assertThat(redis.opsForValue().get(KEY))
-                .isEqualTo("book"));
+        deployment
+                .await()
+                .untilAsserted(() -> assertThat(redis.opsForValue().get(KEY)).isEqualTo("book"));
     }
 
     @Nested

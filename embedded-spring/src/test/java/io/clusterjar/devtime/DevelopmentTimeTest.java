@@ -118,8 +118,9 @@ class DevelopmentTimeTest {
 
             context.getBean(StringRedisTemplate.class).opsForValue().set("cart:42", "book");
 
-            assertThat(deployment.masters()).anySatisfy(master -> assertThat(master.execute("KEYS", "*"))
-                    .isEqualTo(List.of("cart:42")));
+            assertThat(deployment.masters())
+                    .anySatisfy(
+                            master -> assertThat(master.execute("KEYS", "*")).isEqualTo(List.of("cart:42")));
             assertThat(context.getBean(LettuceConnectionFactory.class).isUseSsl())
                     .isEqualTo(deployment.usesTls());
             assertThat(log.lines())

@@ -25,8 +25,9 @@ class SpringAnnotationsPageTest {
                 .filter(section -> section.contains("`@" + annotation.getSimpleName() + "`"))
                 .collect(Collectors.joining());
 
-        assertThat(annotation.getDeclaredMethods()).extracting(Method::getName).allSatisfy(name -> assertThat(sections)
-                .contains("\n| `" + name + "` |"));
+        assertThat(annotation.getDeclaredMethods())
+                .extracting(Method::getName)
+                .allSatisfy(name -> assertThat(sections).contains("\n| `" + name + "` |"));
     }
 
     private static String read(String file) throws IOException {

@@ -190,8 +190,11 @@ enum ClientSetUp {
         StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
         Consumer<String> incr = template.opsForValue()::increment;
         return new Client(
-                Map.of(Call.PLAIN, incr, Call.KEYS, incr.andThen(require(key -> template.keys("*")
-                        .contains(key)))),
+                Map.of(
+                        Call.PLAIN,
+                        incr,
+                        Call.KEYS,
+                        incr.andThen(require(key -> template.keys("*").contains(key)))),
                 key -> template.opsForList().leftPop(key, Duration.ZERO),
                 context::close);
     }

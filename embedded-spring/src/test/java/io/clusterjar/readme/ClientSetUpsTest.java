@@ -123,11 +123,12 @@ class ClientSetUpsTest {
                         .limit(THREADS_PER_CLIENT)
                         .toArray(CompletableFuture<?>[]::new))));
 
-        assertThat(firstResults).allSatisfy((setUp, result) -> assertThat(result)
-                .as("the first call of %s that ends", setUp)
-                .failsWithin(RECOVERY_TIMEOUT)
-                .withThrowableThat()
-                .withStackTraceContaining("Timeout waiting for idle object"));
+        assertThat(firstResults)
+                .allSatisfy((setUp, result) -> assertThat(result)
+                        .as("the first call of %s that ends", setUp)
+                        .failsWithin(RECOVERY_TIMEOUT)
+                        .withThrowableThat()
+                        .withStackTraceContaining("Timeout waiting for idle object"));
     }
 
     @ParameterizedTest

@@ -42,8 +42,10 @@ class SplitBrainTest {
 
             Fault partition = deployment.network().partition(List.of(master), others);
             redis.opsForValue().set("cart:42", "pen"); // acknowledged, but never replicated
-            deployment.await().fastForward().until("a replica is promoted", () -> replicas.stream()
-                    .anyMatch(ClusterNode::isMaster));
+            deployment
+                    .await()
+                    .fastForward()
+                    .until("a replica is promoted", () -> replicas.stream().anyMatch(ClusterNode::isMaster));
 
             partition.close();
             deployment.await().fastForward().converged(); // the old master becomes a replica

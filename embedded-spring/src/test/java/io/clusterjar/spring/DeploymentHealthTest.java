@@ -50,14 +50,16 @@ class DeploymentHealthTest {
             assertThat(status(local)).isEqualTo("DOWN");
 
             central.initialMaster().resume();
-            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
-                    .isOne());
+            local.await()
+                    .untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
+                            .isOne());
             assertThat(status(local)).isEqualTo("UP");
             assertThat(gauge(local, "replication.lag", replica)).isZero();
 
             central.initialMaster().crash();
-            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
-                    .isZero());
+            local.await()
+                    .untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
+                            .isZero());
             assertThat(status(local)).isEqualTo("UP");
             assertThat(gauge(local, "replication.lag", replica)).isNaN();
             assertThat(gauge(local, "replication.age", replica)).isNotNegative();

@@ -54,13 +54,12 @@ class FastFailoverTest {
             cluster.await().replicated();
             cluster.clock().freeze();
             master.crash();
-            BooleanSupplier reached =
-                    switch (step) {
-                        case CRASHED -> () -> true;
-                        case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
-                        case FAIL -> () -> others.stream().allMatch(node -> node.seesFailed(master));
-                        case ELECTED -> replica::isMaster;
-                    };
+            BooleanSupplier reached = switch (step) {
+                case CRASHED -> () -> true;
+                case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
+                case FAIL -> () -> others.stream().allMatch(node -> node.seesFailed(master));
+                case ELECTED -> replica::isMaster;
+            };
             assertThat(cluster.clock().advanceUntil(reached, Duration.ofMinutes(1)))
                     .isTrue();
             ((RedisClusterClient) factory.getRequiredNativeClient()).refreshPartitions();

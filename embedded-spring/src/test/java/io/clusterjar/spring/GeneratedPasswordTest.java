@@ -107,8 +107,9 @@ class GeneratedPasswordTest {
     }
 
     private SpringApplicationBuilder customized(EdgeRedisCustomizer customizer) {
-        return machine().initializers(context -> ((GenericApplicationContext) context)
-                .registerBean(EdgeRedisCustomizer.class, () -> customizer));
+        return machine()
+                .initializers(context -> ((GenericApplicationContext) context)
+                        .registerBean(EdgeRedisCustomizer.class, () -> customizer));
     }
 
     private SpringApplicationBuilder machine() {

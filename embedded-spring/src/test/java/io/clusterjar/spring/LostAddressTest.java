@@ -110,8 +110,9 @@ class LostAddressTest {
                 .toList();
         assertThat(ids).isNotEmpty();
         context.getBean(AddressWatch.class).update(Set.of());
-        await().atMost(PATIENCE).until(() -> node.clientList().lines().noneMatch(line -> ids.stream()
-                .anyMatch(line::startsWith)));
+        await().atMost(PATIENCE)
+                .until(() ->
+                        node.clientList().lines().noneMatch(line -> ids.stream().anyMatch(line::startsWith)));
     }
 
     private SpringApplicationBuilder application(String client) {

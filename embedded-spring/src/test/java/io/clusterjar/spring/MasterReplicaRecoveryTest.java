@@ -138,8 +138,9 @@ class MasterReplicaRecoveryTest {
         master.crash();
         redis.await().fastForward().masterNamed(NAME).isNot(master);
 
-        redis.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> client.write()
-                .accept("pen"));
+        redis.await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> client.write().accept("pen"));
         assertThat(refreshes).isNotEmpty();
         assertThat(replica.execute("GET", "cart")).isEqualTo("pen");
     }

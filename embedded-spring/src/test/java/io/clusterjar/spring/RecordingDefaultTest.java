@@ -65,9 +65,11 @@ class RecordingDefaultTest {
     void shouldNotRecordWhenThePropertyIsFalse(Class<?> test) throws Exception {
         System.setProperty(PROPERTY, "false");
         try {
-            withDeploymentOf(test, redis -> assertThatIllegalStateException()
-                    .isThrownBy(redis::lostWrites)
-                    .withMessageContaining("does not record"));
+            withDeploymentOf(
+                    test,
+                    redis -> assertThatIllegalStateException()
+                            .isThrownBy(redis::lostWrites)
+                            .withMessageContaining("does not record"));
         } finally {
             System.clearProperty(PROPERTY);
         }

@@ -36,9 +36,9 @@ class TurnoverWithJedisTest {
         Method test = Pooled.class.getDeclaredMethod("test");
         manager.prepareTestInstance(instance);
         Network network = instance.redis.network();
-        List<Runnable> finalActions =
-                List.of(() -> network.allLinks().reset(), () -> network.isolate(instance.redis.node(0), Cut.RESET)
-                        .close());
+        List<Runnable> finalActions = List.of(
+                () -> network.allLinks().reset(),
+                () -> network.isolate(instance.redis.node(0), Cut.RESET).close());
         for (Runnable finalAction : finalActions) {
             manager.beforeTestMethod(instance, test);
             instance.template.opsForValue().set(KEY, "book");

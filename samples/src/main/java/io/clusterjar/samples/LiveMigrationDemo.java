@@ -122,8 +122,9 @@ final class LiveMigrationDemo {
 
         private boolean allNodesReport(String text) {
             return servers.stream().allMatch(server -> server.clusterInfo().contains(text))
-                    && cluster.nodes().stream().allMatch(node -> String.valueOf(node.execute("CLUSTER", "INFO"))
-                            .contains(text));
+                    && cluster.nodes().stream()
+                            .allMatch(node -> String.valueOf(node.execute("CLUSTER", "INFO"))
+                                    .contains(text));
         }
 
         /** Makes each real server a replica of one embedded master. */
@@ -131,11 +132,15 @@ final class LiveMigrationDemo {
             for (int i = 0; i < servers.size(); i++) {
                 servers.get(i).clusterReplicate(cluster.node(i).id());
             }
-            await("all replicas are in sync", () -> servers.stream()
-                    .allMatch(server -> server.info("replication").contains("master_link_status:up")));
-            await("every master knows its replica", () -> cluster.nodes().stream()
-                    .allMatch(node -> node.execute("CLUSTER", "REPLICAS", node.id()) instanceof List<?> replicas
-                            && !replicas.isEmpty()));
+            await(
+                    "all replicas are in sync",
+                    () -> servers.stream()
+                            .allMatch(server -> server.info("replication").contains("master_link_status:up")));
+            await(
+                    "every master knows its replica",
+                    () -> cluster.nodes().stream()
+                            .allMatch(node -> node.execute("CLUSTER", "REPLICAS", node.id()) instanceof List<?> replicas
+                                    && !replicas.isEmpty()));
             log.print("Each real server is now a replica of one embedded master.");
         }
 

@@ -53,9 +53,10 @@ public final class LinearizabilityChecker<S> implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return PerKeyChecks.checkEachKey(operationsOf(history), model::knows, operations -> new LinearizationSearch<>(
-                        model, operations, stepLimit)
-                .run());
+        return PerKeyChecks.checkEachKey(
+                operationsOf(history),
+                model::knows,
+                operations -> new LinearizationSearch<>(model, operations, stepLimit).run());
     }
 
     /** Keeps each {@code GET} as a READ if the model supports both reads and increments. */

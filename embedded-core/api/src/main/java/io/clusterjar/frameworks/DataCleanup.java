@@ -37,8 +37,10 @@ public final class DataCleanup {
             reset(deployment, new SavedIndexes(handle));
             return;
         }
-        await.until("all sentinels to leave TILT mode", () -> deployment.topology().sentinels().stream()
-                .noneMatch(server -> server.sentinel().isTilted()));
+        await.until(
+                "all sentinels to leave TILT mode",
+                () -> deployment.topology().sentinels().stream()
+                        .noneMatch(server -> server.sentinel().isTilted()));
         ControlPlane control = deployment.controlPlane();
         if (control != null) {
             deployment.atSafepoint(control::onCleanup); // Disconnects the clients of former masters.

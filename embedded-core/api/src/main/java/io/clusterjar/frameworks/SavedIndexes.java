@@ -25,8 +25,8 @@ public final class SavedIndexes {
         deployment = Handles.deployment(handle);
         if (deployment.engine() != NodeEngine.EXTERNAL
                 && deployment.launcher().nodes().get(0).definition().config().hasModules()) {
-            deployment.atSafepoint(
-                    () -> masters().forEach(node -> byMaster.put(node, new ModuleDefinitions(node.managedNode()))));
+            deployment.atSafepoint(() ->
+                    masters().forEach(node -> byMaster.put(node, new ModuleDefinitions(node.managedNode()))));
             byMaster.values().removeIf(ModuleDefinitions::isEmpty);
         }
     }
@@ -45,8 +45,8 @@ public final class SavedIndexes {
     /** Gives every master all definitions, because a reset can change the roles, and waits for the replicas. */
     public void restoreAfterReset() {
         if (!byMaster.isEmpty()) {
-            deployment.atSafepoint(
-                    () -> masters().forEach(master -> byMaster.values().forEach(saved -> restore(master, saved))));
+            deployment.atSafepoint(() ->
+                    masters().forEach(master -> byMaster.values().forEach(saved -> restore(master, saved))));
             handle.await().replicated();
         }
     }

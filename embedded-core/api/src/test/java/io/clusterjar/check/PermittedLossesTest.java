@@ -134,8 +134,11 @@ class PermittedLossesTest {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicasOf(master).get(0);
             try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {
-                cluster.await().until("FAIL", () -> String.valueOf(replica.execute("CLUSTER", "NODES"))
-                        .contains("master,fail "));
+                cluster.await()
+                        .until(
+                                "FAIL",
+                                () -> String.valueOf(replica.execute("CLUSTER", "NODES"))
+                                        .contains("master,fail "));
             }
             cluster.clock().advance(Duration.ofMillis(100));
             try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {

@@ -126,8 +126,9 @@ class DeploymentOptionTest {
             case "STANDALONE stableEndpoints" ->
                 new Example(month, b -> ((EmbeddedRedisBuilder) b).stableEndpoints(month));
             case "STANDALONE managedFailover" ->
-                new Example(new FailoverArguments(month, OldConnections.CLOSE_ON_WRITE), b -> ((EmbeddedRedisBuilder) b)
-                        .managedFailover(month, OldConnections.CLOSE_ON_WRITE));
+                new Example(
+                        new FailoverArguments(month, OldConnections.CLOSE_ON_WRITE),
+                        b -> ((EmbeddedRedisBuilder) b).managedFailover(month, OldConnections.CLOSE_ON_WRITE));
             case "SENTINEL masters" -> sentinel(List.of("a", "b"), b -> b.masters("a", "b"));
             case "SENTINEL replicas" -> sentinel(2, b -> b.replicas(2));
             case "SENTINEL sentinels" -> sentinel(5, b -> b.sentinels(5));

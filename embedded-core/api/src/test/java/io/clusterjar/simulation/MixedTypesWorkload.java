@@ -25,16 +25,15 @@ final class MixedTypesWorkload implements Workload {
                 run.cluster().node(random.nextInt(run.cluster().nodes().size()));
         String key = "key" + random.nextInt(500);
         String word = Long.toHexString(random.nextLong());
-        String[] command =
-                switch (random.nextInt(7)) {
-                    case 0 -> new String[] {"SET", key, word, "PX", "5000"};
-                    case 1 -> new String[] {"SADD", "s" + key, word, word + "x", "1"};
-                    case 2 -> new String[] {"HSET", "h" + key, word, key};
-                    case 3 -> new String[] {"ZADD", "z" + key, "1.5", word};
-                    case 4 -> new String[] {"RPUSH", "l" + key, word};
-                    case 5 -> new String[] {"SPOP", "s" + key};
-                    default -> new String[] {"SRANDMEMBER", "s" + key};
-                };
+        String[] command = switch (random.nextInt(7)) {
+            case 0 -> new String[] {"SET", key, word, "PX", "5000"};
+            case 1 -> new String[] {"SADD", "s" + key, word, word + "x", "1"};
+            case 2 -> new String[] {"HSET", "h" + key, word, key};
+            case 3 -> new String[] {"ZADD", "z" + key, "1.5", word};
+            case 4 -> new String[] {"RPUSH", "l" + key, word};
+            case 5 -> new String[] {"SPOP", "s" + key};
+            default -> new String[] {"SRANDMEMBER", "s" + key};
+        };
         if (node.isRunning()) {
             try (var client = node.client()) {
                 client.execute(command);

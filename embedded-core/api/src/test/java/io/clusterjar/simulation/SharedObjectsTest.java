@@ -29,10 +29,12 @@ class SharedObjectsTest {
     @Test
     void shouldRunTheFactoryOfAWaitingThreadWhenTheFirstThrows() {
         play(run -> {
-            run.thread("first", () -> assertThatIllegalStateException()
-                    .isThrownBy(() -> run.shared(String.class, () -> {
-                        throw new IllegalStateException(slowly(run, "failed"));
-                    })));
+            run.thread(
+                    "first",
+                    () -> assertThatIllegalStateException()
+                            .isThrownBy(() -> run.shared(String.class, () -> {
+                                throw new IllegalStateException(slowly(run, "failed"));
+                            })));
             run.thread("second", () -> {
                 run.sleep(Duration.ofMillis(1));
                 results.add(run.shared(String.class, () -> "second"));

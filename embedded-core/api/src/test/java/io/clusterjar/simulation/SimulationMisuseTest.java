@@ -124,8 +124,11 @@ class SimulationMisuseTest {
                             run.schedule(
                                     Duration.ofSeconds(1),
                                     () -> run.cluster().node(0).execute("SET", "k", "v"));
-                            run.cluster().await().until("it is there", () -> "v"
-                                    .equals(run.client("c").get("k")));
+                            run.cluster()
+                                    .await()
+                                    .until(
+                                            "it is there",
+                                            () -> "v".equals(run.client("c").get("k")));
                         }))
                         .runSeed(1)
                         .violation())

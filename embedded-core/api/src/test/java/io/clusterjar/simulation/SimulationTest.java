@@ -189,8 +189,9 @@ class SimulationTest {
 
         SeedResult result = Simulation.of(sixNodes()).invariants(asserting).runSeed(1);
 
-        assertThat(result.violation()).hasValueSatisfying(found -> assertThat(found)
-                .hasToString("asserting: java.lang.AssertionError: not so"));
+        assertThat(result.violation())
+                .hasValueSatisfying(
+                        found -> assertThat(found).hasToString("asserting: java.lang.AssertionError: not so"));
     }
 
     private static final class NobodyIsElected implements Invariant {

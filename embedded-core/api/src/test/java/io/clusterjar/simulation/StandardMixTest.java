@@ -75,12 +75,11 @@ class StandardMixTest {
         }
 
         Simulation simulation() {
-            DeploymentBuilder<?> builder =
-                    switch (kind) {
-                        case STANDALONE -> EmbeddedRedis.builder().replicas(replicas);
-                        case SENTINEL -> EmbeddedSentinel.builder().replicas(replicas);
-                        case CLUSTER -> EmbeddedCluster.builder().replicas(replicas);
-                    };
+            DeploymentBuilder<?> builder = switch (kind) {
+                case STANDALONE -> EmbeddedRedis.builder().replicas(replicas);
+                case SENTINEL -> EmbeddedSentinel.builder().replicas(replicas);
+                case CLUSTER -> EmbeddedCluster.builder().replicas(replicas);
+            };
             List<Invariant> invariants = new ArrayList<>(Invariants.all());
             if (kind == Kind.SENTINEL) {
                 invariants.addAll(Invariants.ofSentinels());

@@ -100,8 +100,10 @@ class EveryFaultKindTest {
                         "'a':['node-1','app']",
                         () -> network.isolate(one, cluster.clientView("app")));
             case CUT ->
-                new Case("cut node-1 node-2 share=0.5", pair + "'share':0.5", () -> link.share(0.5)
-                        .cut(CutMode.BLACKHOLE));
+                new Case(
+                        "cut node-1 node-2 share=0.5",
+                        pair + "'share':0.5",
+                        () -> link.share(0.5).cut(CutMode.BLACKHOLE));
             case LATENCY ->
                 new Case(
                         "latency clients all latency=1s oneWay=true",
@@ -132,11 +134,13 @@ class EveryFaultKindTest {
             case DROP_IDLE ->
                 new Case("drop-idle node-1 node-2 timeout=1s", pair + "'timeout':'1s'", () -> link.dropIdle(SECOND));
             case HOLD_MESSAGES ->
-                new Case("hold-messages node-1 node-2 types=ping", pair + "'types':['ping']", () -> network.messages(
-                                BusMessageType.PING)
-                        .from(one)
-                        .to(two)
-                        .hold());
+                new Case(
+                        "hold-messages node-1 node-2 types=ping",
+                        pair + "'types':['ping']",
+                        () -> network.messages(BusMessageType.PING)
+                                .from(one)
+                                .to(two)
+                                .hold());
             case DROP_MESSAGES ->
                 new Case(
                         "drop-messages node-1 node-2",
@@ -169,14 +173,20 @@ class EveryFaultKindTest {
             case FULL_DISK ->
                 new Case("full-disk node-4", node, () -> replica.disk().full());
             case SLOW_DISK ->
-                new Case("slow-disk node-4 duration=1s", node + ",'duration':'1s'", () -> replica.disk()
-                        .slow(SECOND));
+                new Case(
+                        "slow-disk node-4 duration=1s",
+                        node + ",'duration':'1s'",
+                        () -> replica.disk().slow(SECOND));
             case SKEW ->
-                new Case("skew node-4 offset=-1s", node + ",'offset':'-1s'", () -> replica.clock()
-                        .skew(SECOND.negated()));
+                new Case(
+                        "skew node-4 offset=-1s",
+                        node + ",'offset':'-1s'",
+                        () -> replica.clock().skew(SECOND.negated()));
             case DRIFT ->
-                new Case("drift node-4 rate=1.5", node + ",'rate':1.5", () -> replica.clock()
-                        .drift(1.5));
+                new Case(
+                        "drift node-4 rate=1.5",
+                        node + ",'rate':1.5",
+                        () -> replica.clock().drift(1.5));
             case SPEED ->
                 new Case("speed factor=2", "'factor':2", () -> cluster.clock().speed(2));
             case FREEZE ->

@@ -33,10 +33,11 @@ class MainTest {
 
     @Test
     void shouldShowExamplesWhenACommandPrintsItsHelp() {
-        assertThat(Commands.names()).allSatisfy(name -> assertThat(
-                        Invocation.start(home, name, "--help").succeeds())
-                .startsWith("Usage: clusterjar " + name)
-                .contains("Example"));
+        assertThat(Commands.names())
+                .allSatisfy(name -> assertThat(
+                                Invocation.start(home, name, "--help").succeeds())
+                        .startsWith("Usage: clusterjar " + name)
+                        .contains("Example"));
     }
 
     @Test

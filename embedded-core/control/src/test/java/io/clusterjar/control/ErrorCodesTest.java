@@ -130,8 +130,9 @@ class ErrorCodesTest {
             return "";
         })));
         assertThatThrownBy(() -> router.call(api.session(), "GET", "/v1/fail", null))
-                .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status() + " " + e.code())
-                        .isEqualTo(status + " " + code));
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        e -> assertThat(e.status() + " " + e.code()).isEqualTo(status + " " + code));
     }
 
     private static void assertRefused(HttpRequest.Builder request, int status, String code) {

@@ -48,10 +48,10 @@ public final class EdgeRedis implements AutoCloseable {
         this.machine = machine;
         try {
             machine.startMonitoring();
-            SessionPool sessions =
-                    machine.closeLater(new SessionPool(machine.name(), machine.nodes(), error -> machine.monitor()
-                            .liveness()
-                            .checkLinkage("the client", error)));
+            SessionPool sessions = machine.closeLater(new SessionPool(
+                    machine.name(),
+                    machine.nodes(),
+                    error -> machine.monitor().liveness().checkLinkage("the client", error)));
             client = new EdgeClient(sessions);
             outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings), sessions);
             if (outbox == null) {

@@ -50,9 +50,10 @@ class MetersInManualTest {
                 .replicaOf(upstream)
                 .outbox(upstream, "events")
                 .start();
-        central.await().until("the replica is in sync", () -> edge.health()
-                .replicatedDataAge()
-                .isPresent());
+        central.await()
+                .until(
+                        "the replica is in sync",
+                        () -> edge.health().replicatedDataAge().isPresent());
     }
 
     @AfterAll

@@ -161,8 +161,9 @@ class AccessAndFilesTest {
                 .configFile(file)
                 .start()) {
             assertThat(redis.overriddenDirectives())
-                    .satisfiesExactly(line -> assertThat(line).contains("redis.conf:1: bind"), line -> assertThat(line)
-                            .contains("redis.conf:2: slaveof"));
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("redis.conf:1: bind"),
+                            line -> assertThat(line).contains("redis.conf:2: slaveof"));
         }
         assertThat(CapturedLog.lines()).isEmpty();
     }

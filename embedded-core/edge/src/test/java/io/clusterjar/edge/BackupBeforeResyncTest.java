@@ -92,13 +92,15 @@ class BackupBeforeResyncTest {
     }
 
     private long fullSyncs() {
-        return edge.machine().deployment().query(() -> edge.machine()
-                .nodes()
-                .get(0)
-                .managedNode()
-                .redisNode()
-                .view()
-                .fullSyncs());
+        return edge.machine()
+                .deployment()
+                .query(() -> edge.machine()
+                        .nodes()
+                        .get(0)
+                        .managedNode()
+                        .redisNode()
+                        .view()
+                        .fullSyncs());
     }
 
     private void awaitReason(String text) {

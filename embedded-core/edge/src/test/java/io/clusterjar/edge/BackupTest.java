@@ -139,9 +139,10 @@ class BackupTest {
                         .replicaOf(Upstream.at("127.0.0.1", central.port()))
                         .start()) {
             central.initialMaster().execute("SET", "price", "7");
-            edge.machine().handle().await().untilAsserted(() -> assertThat(
-                            edge.client().get("price"))
-                    .isEqualTo("7"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(edge.client().get("price")).isEqualTo("7"));
             central.close();
 
             edge.backup(file());
@@ -220,8 +221,10 @@ class BackupTest {
     private CompletableFuture<Void> startBackupOfPausedNode(EdgeRedis edge) {
         node(edge).pause();
         CompletableFuture<Void> backup = CompletableFuture.runAsync(() -> edge.backup(file()));
-        edge.machine().handle().await().untilAsserted(() -> assertThat(executeDirectly(edge, "INFO"))
-                .contains("total_forks:1"));
+        edge.machine()
+                .handle()
+                .await()
+                .untilAsserted(() -> assertThat(executeDirectly(edge, "INFO")).contains("total_forks:1"));
         return backup;
     }
 

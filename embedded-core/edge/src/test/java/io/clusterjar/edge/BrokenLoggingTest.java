@@ -86,9 +86,10 @@ class BrokenLoggingTest {
             try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[1])).start()) {
                 edge.client().execute("EVAL", "redis.log(redis.LOG_WARNING, 'text')", "0");
                 edge.client().set("stock", "7");
-                edge.machine().handle().await().untilAsserted(() -> assertThat(
-                                edge.health().reasons())
-                        .isEmpty());
+                edge.machine()
+                        .handle()
+                        .await()
+                        .untilAsserted(() -> assertThat(edge.health().reasons()).isEmpty());
             }
             assertThat(logger.getHandlers()).hasSize(1); // keeps the logger, which its manager refers to weakly
         }

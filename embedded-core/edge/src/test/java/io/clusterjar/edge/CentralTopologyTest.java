@@ -51,8 +51,11 @@ class CentralTopologyTest {
             ClusterNode master = central.masters().get(0);
             Upstream upstream = hasHello ? withoutInfo(master) : Upstream.at(HOST, master.port());
             try (EdgeRedis edge = edge().replicaOf(upstream).start()) {
-                await(edge, "health has the cause and the remedy", () -> edge.health().reasons().stream()
-                        .anyMatch(it -> it.contains("is a cluster node") && it.contains("standalone server")));
+                await(
+                        edge,
+                        "health has the cause and the remedy",
+                        () -> edge.health().reasons().stream()
+                                .anyMatch(it -> it.contains("is a cluster node") && it.contains("standalone server")));
 
                 assertThat(edge.health().isReady()).isFalse();
                 assertThat(edge.client().get("price")).isEqualTo("5");

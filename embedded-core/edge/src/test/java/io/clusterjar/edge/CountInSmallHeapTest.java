@@ -97,8 +97,9 @@ class CountInSmallHeapTest {
         edge.client().execute("BGREWRITEAOF");
         try (EmbeddedRedis any =
                 EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).start()) {
-            any.await().untilAsserted(() -> assertThat((String) edge.client().execute("INFO", "persistence"))
-                    .contains("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+            any.await()
+                    .untilAsserted(() -> assertThat((String) edge.client().execute("INFO", "persistence"))
+                            .contains("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
         }
     }
 

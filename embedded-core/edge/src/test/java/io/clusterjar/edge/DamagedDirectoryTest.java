@@ -165,9 +165,10 @@ class DamagedDirectoryTest {
 
         try (EdgeRedis edge = builder.start()) {
             assertThat(events.next(FILES_DAMAGED).message()).contains("appendonly.aof.1.incr.aof", "damaged-1");
-            central.await().untilAsserted(() -> assertThat(edge.health().reasonCodes())
-                    .as("the files of a former master")
-                    .containsExactly("DATA_REPLACED"));
+            central.await()
+                    .untilAsserted(() -> assertThat(edge.health().reasonCodes())
+                            .as("the files of a former master")
+                            .containsExactly("DATA_REPLACED"));
             assertThat(edge.client().get("price")).isEqualTo("5");
         }
         assertThat(directory.resolve("node-1/damaged-1.appendonlydir/appendonly.aof"))
@@ -258,8 +259,9 @@ class DamagedDirectoryTest {
             if (!atStart) {
                 edge.outbox().service().node().crash();
                 events.next(FILES_DAMAGED);
-                central.await().untilAsserted(() -> assertThatCode(() -> add(edge, 0, 1))
-                        .doesNotThrowAnyException());
+                central.await()
+                        .untilAsserted(
+                                () -> assertThatCode(() -> add(edge, 0, 1)).doesNotThrowAnyException());
                 OutboxFixture.drain(edge);
                 assertThat(edge.outbox().lost()).isZero();
             }

@@ -81,8 +81,9 @@ class EdgeClientRoutingTest {
         Launcher launcher = Handles.deployment(cluster).launcher();
         ManagedNode successor = Handles.server(replica).managedNode();
         remoteMaster.pause(Duration.ofMillis(20));
-        launcher.after(Duration.ofMillis(10), () -> launcher.lifecycle()
-                .executeInternal(successor, RequestArgs.utf8("CLUSTER", "FAILOVER")));
+        launcher.after(
+                Duration.ofMillis(10),
+                () -> launcher.lifecycle().executeInternal(successor, RequestArgs.utf8("CLUSTER", "FAILOVER")));
 
         assertThat(replicated.incr(REMOTE)).isEqualTo(2);
 

@@ -141,8 +141,10 @@ class EdgeClientTest {
     }
 
     private void awaitBlocked(String key, int clients) {
-        cluster.await().until(clients + " clients are blocked", () -> String.valueOf(
-                        cluster.masterOf(key).execute("INFO", "clients"))
-                .contains("blocked_clients:" + clients + "\r"));
+        cluster.await()
+                .until(
+                        clients + " clients are blocked",
+                        () -> String.valueOf(cluster.masterOf(key).execute("INFO", "clients"))
+                                .contains("blocked_clients:" + clients + "\r"));
     }
 }

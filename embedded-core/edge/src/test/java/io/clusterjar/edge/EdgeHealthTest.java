@@ -272,12 +272,16 @@ class EdgeHealthTest {
                 EdgeRedis edge = replicaOf(central).start()) {
             events.next(LINK_UP);
             Fault loading = nodeOf(edge).holdLoading(LoadCause.FULL_SYNC);
-            edge.machine().handle().await().untilAsserted(() -> assertThat(
-                            edge.health().toString())
-                    .startsWith("not ready: node-1: is loading its data"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() ->
+                            assertThat(edge.health().toString()).startsWith("not ready: node-1: is loading its data"));
             loading.close();
-            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health())
-                    .hasToString("ready"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(edge.health()).hasToString("ready"));
         }
     }
 
@@ -286,8 +290,12 @@ class EdgeHealthTest {
         try (EdgeRedis edge = builder().config("busy-reply-threshold", "1").start();
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
             CompletableFuture<Object> script = CompletableFuture.supplyAsync(() -> jedis.eval("while true do end"));
-            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health())
-                    .hasToString("not ready: node-1: is running a script for longer than busy-reply-threshold"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(edge.health())
+                            .hasToString(
+                                    "not ready: node-1: is running a script for longer than busy-reply-threshold"));
             nodeOf(edge).execute("SCRIPT", "KILL");
             assertThatThrownBy(script::join).hasMessageContaining("killed");
         }
@@ -297,13 +305,16 @@ class EdgeHealthTest {
     @Tag("slow")
     void shouldAnswerWhileTheEventLoopIsBlocked() {
         try (EdgeRedis edge = builder().start()) {
-            edge.machine().deployment().atSafepoint(() -> CompletableFuture.runAsync(() -> {
-                        while (edge.health().isReady()) {
-                            LockSupport.parkNanos(10_000_000);
-                        }
-                    })
-                    .thenRun(() -> assertThat(edge.health().toString()).startsWith("not ready: the event loop has not"))
-                    .join());
+            edge.machine()
+                    .deployment()
+                    .atSafepoint(() -> CompletableFuture.runAsync(() -> {
+                                while (edge.health().isReady()) {
+                                    LockSupport.parkNanos(10_000_000);
+                                }
+                            })
+                            .thenRun(() -> assertThat(edge.health().toString())
+                                    .startsWith("not ready: the event loop has not"))
+                            .join());
         }
     }
 }

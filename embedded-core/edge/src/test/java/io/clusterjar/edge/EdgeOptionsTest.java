@@ -259,8 +259,13 @@ class EdgeOptionsTest {
                 .filter(line -> line.contains("| `clusterjar.edge.") && line.contains("| `--"))
                 .toList();
 
-        assertThat(rows).zipSatisfy(EdgeOptions.ALL, (row, option) -> assertThat(row)
-                .contains(option.method() + "(", "| `" + option.property() + "` | `" + option.flag() + "` |"));
+        assertThat(rows)
+                .zipSatisfy(
+                        EdgeOptions.ALL,
+                        (row, option) -> assertThat(row)
+                                .contains(
+                                        option.method() + "(",
+                                        "| `" + option.property() + "` | `" + option.flag() + "` |"));
     }
 
     private Path file(String name) {

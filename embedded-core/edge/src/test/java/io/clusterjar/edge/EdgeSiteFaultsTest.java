@@ -56,8 +56,11 @@ class EdgeSiteFaultsTest {
             Fault dns = inject(site, "dns node-1,node-2,node-3 name=node-7 fail=true");
 
             site.restart(0); // with an empty name cache
-            site.deployment().await().until("an event reports the name", () -> events.stream()
-                    .anyMatch(text -> text.contains("node-7 does not resolve")));
+            site.deployment()
+                    .await()
+                    .until(
+                            "an event reports the name",
+                            () -> events.stream().anyMatch(text -> text.contains("node-7 does not resolve")));
 
             dns.close();
             site.awaitPlacement();
@@ -69,16 +72,19 @@ class EdgeSiteFaultsTest {
         try (EdgeSite site = start()) {
             Fault dns = inject(site, "dns node-1 name=node-7 fail=true");
 
-            site.deployment().await().untilAsserted(() -> assertThat(
-                            site.machine(0).health().reasons())
-                    .containsExactly(
-                            "the name node-7 does not resolve; its last known address 127.0.0.1 is still used"));
+            site.deployment()
+                    .await()
+                    .untilAsserted(
+                            () -> assertThat(site.machine(0).health().reasons())
+                                    .containsExactly(
+                                            "the name node-7 does not resolve; its last known address 127.0.0.1 is still used"));
             assertThat(site.machine(0).health().isReady()).isTrue();
 
             dns.close();
-            site.deployment().await().untilAsserted(() -> assertThat(
-                            site.machine(0).health().reasons())
-                    .isEmpty());
+            site.deployment()
+                    .await()
+                    .untilAsserted(
+                            () -> assertThat(site.machine(0).health().reasons()).isEmpty());
         }
     }
 
@@ -88,9 +94,10 @@ class EdgeSiteFaultsTest {
             Fault heap = inject(site, "full-heap all");
 
             assertThatThrownBy(() -> site.machine(0).client().set("stock", "7")).hasMessageContaining("OOM");
-            site.deployment().await().untilAsserted(() -> assertThat(
-                            site.machine(0).health().reasons())
-                    .anyMatch(reason -> reason.contains("heap")));
+            site.deployment()
+                    .await()
+                    .untilAsserted(() ->
+                            assertThat(site.machine(0).health().reasons()).anyMatch(reason -> reason.contains("heap")));
             assertThat(site.machine(0).health().isReady()).isFalse();
 
             heap.close();

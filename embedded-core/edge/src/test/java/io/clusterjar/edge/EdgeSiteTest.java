@@ -93,8 +93,12 @@ class EdgeSiteTest {
             messages.clear();
             site.nodes(1).forEach(ClusterNode::crash);
 
-            site.deployment().await().until("an event names the peer", () -> messages.stream()
-                    .anyMatch(text -> text.startsWith("is waiting for peers") && text.contains(peer)));
+            site.deployment()
+                    .await()
+                    .until(
+                            "an event names the peer",
+                            () -> messages.stream()
+                                    .anyMatch(text -> text.startsWith("is waiting for peers") && text.contains(peer)));
         }
     }
 }

@@ -127,8 +127,10 @@ class EventWithWriteTest {
             CompletableFuture<Object> popped =
                     CompletableFuture.supplyAsync(() -> with(edge, 0).execute("BLPOP", "jobs", "0"));
             central.await()
-                    .until("it blocks", () -> String.valueOf(edge.client().execute("INFO", "clients"))
-                            .contains("blocked_clients:1"));
+                    .until(
+                            "it blocks",
+                            () -> String.valueOf(edge.client().execute("INFO", "clients"))
+                                    .contains("blocked_clients:1"));
             edge.client().execute("RPUSH", "jobs", "first");
             assertThat(popped.get()).isEqualTo(List.of("jobs", "first"));
             with(edge, 1).eval("redis.call('INCR', KEYS[1]) for i = 1, 3e6 do local x = i % 7 end", List.of("count"));

@@ -38,15 +38,17 @@ class HostNamesTest {
     }
 
     private static void awaitReason(EdgeRedis edge, String reason) {
-        edge.machine().handle().await().untilAsserted(() -> assertThat(
-                        edge.health().reasons())
-                .contains(reason));
+        edge.machine()
+                .handle()
+                .await()
+                .untilAsserted(() -> assertThat(edge.health().reasons()).contains(reason));
     }
 
     private static void awaitNoReasons(EdgeRedis edge) {
-        edge.machine().handle().await().untilAsserted(() -> assertThat(
-                        edge.health().reasons())
-                .isEmpty());
+        edge.machine()
+                .handle()
+                .await()
+                .untilAsserted(() -> assertThat(edge.health().reasons()).isEmpty());
     }
 
     @Tag("slow")
@@ -69,9 +71,10 @@ class HostNamesTest {
             Consumer<List<String>> lookup = lookups.take();
             assertThat(edge.client().get("price")).isEqualTo("7");
             lookup.accept(LOOPBACK);
-            edge.machine().handle().await().untilAsserted(() -> assertThat(
-                            edge.client().get("price"))
-                    .isEqualTo("8"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(edge.client().get("price")).isEqualTo("8"));
 
             edge.machine().names().use((name, onAnswer) -> onAnswer.accept(List.of()));
             edge.machine().handle().await().untilAsserted(() -> {
@@ -79,9 +82,10 @@ class HostNamesTest {
                 assertThat(edge.health().reasons()).anyMatch(reason -> reason.contains("127.0.0.1 is still used"));
             });
             central.initialMaster().execute("SET", "price", "9");
-            edge.machine().handle().await().untilAsserted(() -> assertThat(
-                            edge.client().get("price"))
-                    .isEqualTo("9"));
+            edge.machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(edge.client().get("price")).isEqualTo("9"));
         }
     }
 

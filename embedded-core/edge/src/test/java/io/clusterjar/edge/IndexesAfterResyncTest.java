@@ -52,8 +52,10 @@ class IndexesAfterResyncTest {
     }
 
     private static void awaitKey(EdgeRedis edge, String key) {
-        edge.machine().deployment().await().until("the replica has " + key, () -> edge.client()
-                .exists(key));
+        edge.machine()
+                .deployment()
+                .await()
+                .until("the replica has " + key, () -> edge.client().exists(key));
     }
 
     private static String search(EdgeRedis edge, String query) {

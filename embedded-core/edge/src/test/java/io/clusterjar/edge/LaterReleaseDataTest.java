@@ -143,8 +143,12 @@ class LaterReleaseDataTest {
 
             central.send(rdb(17, string("price", "6") + "\361" + string("blessed", "1")));
 
-            await(edge, "health has the cause", () -> edge.health().reasons().stream()
-                    .anyMatch(reason -> reason.contains("BLESS SET") && reason.contains("keeps its previous data")));
+            await(
+                    edge,
+                    "health has the cause",
+                    () -> edge.health().reasons().stream()
+                            .anyMatch(reason ->
+                                    reason.contains("BLESS SET") && reason.contains("keeps its previous data")));
             assertThat(edge.client().get("price")).isEqualTo("5");
         }
     }

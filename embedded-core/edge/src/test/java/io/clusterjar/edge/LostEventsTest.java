@@ -58,8 +58,9 @@ class LostEventsTest {
     }
 
     private void awaitInfo(EdgeRedis edge, String text) {
-        central.await().untilAsserted(() -> assertThat((String) edge.client().execute("INFO"))
-                .contains(text));
+        central.await()
+                .untilAsserted(
+                        () -> assertThat((String) edge.client().execute("INFO")).contains(text));
     }
 
     @Test
@@ -82,8 +83,10 @@ class LostEventsTest {
 
                 edge.client().execute(command.replace("#", QUEUE).split(" "));
 
-                central.await().until("the list is gone", () -> !"list"
-                        .equals(edge.client().execute("TYPE", QUEUE)));
+                central.await()
+                        .until(
+                                "the list is gone",
+                                () -> !"list".equals(edge.client().execute("TYPE", QUEUE)));
                 assertThat(edge.outbox().lost()).as(command).isEqualTo(sent);
                 edge.client().execute("DEL", QUEUE);
             }
@@ -145,8 +148,9 @@ class LostEventsTest {
                     .until(
                             "only the events beside the keys are left",
                             () -> edge.outbox().pending() == 2);
-            central.await().untilAsserted(() -> assertThat(edge.health().toString())
-                    .contains("is a replica with 2 queued events"));
+            central.await()
+                    .untilAsserted(
+                            () -> assertThat(edge.health().toString()).contains("is a replica with 2 queued events"));
             assertThat(edge.outbox().awaitDelivery(Duration.ZERO)).isFalse();
             assertThat(edge.outbox().lost()).isZero();
         }
@@ -161,8 +165,9 @@ class LostEventsTest {
         try (EdgeRedis edge =
                 online().replicaOf(upstream(central.initialMaster())).start()) {
             awaitInfo(edge, "master_link_status:up");
-            central.await().untilAsserted(() -> assertThat(edge.health().toString())
-                    .contains("The file has 2 undelivered events", "is a replica with 2 queued events"));
+            central.await()
+                    .untilAsserted(() -> assertThat(edge.health().toString())
+                            .contains("The file has 2 undelivered events", "is a replica with 2 queued events"));
             assertThat(edge.outbox().lost()).isZero();
             assertThat(edge.outbox().awaitDelivery(Duration.ZERO)).isFalse();
         }
@@ -261,12 +266,11 @@ class LostEventsTest {
 
     /** Delivers the events, or deletes them in one of two ways. Returns the reported loss. */
     private long emptyTheQueue(int action, Path backup) throws InterruptedException {
-        EdgeRedisBuilder builder =
-                switch (action) {
-                    case 0 -> online();
-                    case 1 -> offline();
-                    default -> online().restoreReplacing(backup);
-                };
+        EdgeRedisBuilder builder = switch (action) {
+            case 0 -> online();
+            case 1 -> offline();
+            default -> online().restoreReplacing(backup);
+        };
         try (EdgeRedis edge = builder.start()) {
             switch (action) {
                 case 0 -> drain(edge);

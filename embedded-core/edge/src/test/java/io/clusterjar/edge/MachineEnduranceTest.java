@@ -103,9 +103,10 @@ class MachineEnduranceTest {
         try (EdgeRedis edge = builder.tls(
                         TlsDirectory.create(directory.resolve("tls")).path())
                 .start()) {
-            endurance.firstRound(100).assertNoGrowthPer(() -> assertThatThrownBy(
-                            () -> TlsDirectory.handshake(stranger, edge.port()))
-                    .isInstanceOf(SSLException.class));
+            endurance
+                    .firstRound(100)
+                    .assertNoGrowthPer(() -> assertThatThrownBy(() -> TlsDirectory.handshake(stranger, edge.port()))
+                            .isInstanceOf(SSLException.class));
         }
     }
 
@@ -144,8 +145,10 @@ class MachineEnduranceTest {
             edge.client().set("key", "value");
             Consumer<Path> backup = portable ? edge::backupPortable : edge::backup;
 
-            endurance.firstRound(250).assertNoGrowthPer(() -> assertThatThrownBy(() -> backup.accept(file))
-                    .hasMessageContaining("backup.rdb"));
+            endurance
+                    .firstRound(250)
+                    .assertNoGrowthPer(
+                            () -> assertThatThrownBy(() -> backup.accept(file)).hasMessageContaining("backup.rdb"));
         }
     }
 }

@@ -171,8 +171,9 @@ class OutboxTest {
             cut.close();
             drain(edge);
             deliver(edge, 3, 6);
-            server.await().untilAsserted(() -> assertThat(edge.health().reasons())
-                    .noneMatch(reason -> reason.contains("outbox")));
+            server.await()
+                    .untilAsserted(
+                            () -> assertThat(edge.health().reasons()).noneMatch(reason -> reason.contains("outbox")));
         }
         assertThat(received(master)).isEqualTo(range(0, 6));
     }
@@ -206,9 +207,10 @@ class OutboxTest {
             server.await().until("it is healthy", () -> edge.health().reasons().isEmpty());
         }
         try (EdgeRedis edge = fixture.machine(directory, OFFLINE).start()) {
-            server.await().until("it reports the new address", () -> edge.health()
-                    .reasonCodes()
-                    .contains("OUTBOX_UNDELIVERED"));
+            server.await()
+                    .until(
+                            "it reports the new address",
+                            () -> edge.health().reasonCodes().contains("OUTBOX_UNDELIVERED"));
         }
     }
 

@@ -81,8 +81,11 @@ class RedisWarningsTest {
     }
 
     private static void awaitWarning(EdgeRedis edge, String pattern) {
-        edge.machine().handle().await().untilAsserted(() -> assertThat(CapturedLog.nodeWarnings())
-                .anySatisfy(line -> assertThat(line).containsPattern(pattern)));
+        edge.machine()
+                .handle()
+                .await()
+                .untilAsserted(() -> assertThat(CapturedLog.nodeWarnings())
+                        .anySatisfy(line -> assertThat(line).containsPattern(pattern)));
     }
 
     private static void sendUntilClosed(int port, String requests) throws IOException {

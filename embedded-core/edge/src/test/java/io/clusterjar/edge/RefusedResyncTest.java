@@ -97,8 +97,10 @@ class RefusedResyncTest {
 
         central.send(file);
 
-        await("the health has the cause", () -> edge.health().reasons().stream()
-                .anyMatch(reason -> reason.contains(cause) && reason.contains("keeps its previous data")));
+        await(
+                "the health has the cause",
+                () -> edge.health().reasons().stream()
+                        .anyMatch(reason -> reason.contains(cause) && reason.contains("keeps its previous data")));
         assertThat(edge.health().isReady()).isTrue();
         assertThat(edge.client().get("price")).isEqualTo("5");
         edge.close();

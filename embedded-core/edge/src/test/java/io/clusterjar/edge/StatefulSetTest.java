@@ -150,9 +150,13 @@ class StatefulSetTest {
 
     private void awaitCurrentCopies() {
         for (Pod pod : pods.values()) {
-            pod.edge().machine().handle().await().untilAsserted(() -> assertThat(
-                            pod.edge().health().reasons())
-                    .allMatch(reason -> reason.equals("masters and replicas are being spread over the machines")));
+            pod.edge()
+                    .machine()
+                    .handle()
+                    .await()
+                    .untilAsserted(() -> assertThat(pod.edge().health().reasons())
+                            .allMatch(reason ->
+                                    reason.equals("masters and replicas are being spread over the machines")));
         }
     }
 

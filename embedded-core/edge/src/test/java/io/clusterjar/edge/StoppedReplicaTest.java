@@ -214,15 +214,18 @@ class StoppedReplicaTest {
                 EdgeRedis edge = replicaOf(central.port()).start()) {
             central.send(ScriptedUpstream.rdb(11, ScriptedUpstream.string("a", "1")));
             awaitHealthy(edge);
-            await(edge, "the AOF has the snapshot", () -> String.valueOf(
-                            node(edge).execute("INFO", "persistence"))
-                    .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
+            await(
+                    edge,
+                    "the AOF has the snapshot",
+                    () -> String.valueOf(node(edge).execute("INFO", "persistence"))
+                            .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
             node(edge).execute("CONFIG", "SET", "appendonly", "no");
             replicate(central, "MULTI;INCR a;SET c 1 IFEQ 0;EXEC");
 
-            await(edge, "the node has stopped", () -> edge.health()
-                    .reasonCodes()
-                    .contains("NODE_STOPPED"));
+            await(
+                    edge,
+                    "the node has stopped",
+                    () -> edge.health().reasonCodes().contains("NODE_STOPPED"));
             awaitKey(edge, "a");
             assertThat(edge.client().get("a")).isEqualTo("1");
         }
@@ -325,8 +328,10 @@ class StoppedReplicaTest {
                 EdgeRedis edge = replicaOf(first.port()).version(version).start()) {
             awaitHealthy(edge);
             writeAndAwait(toFirst, edge, "before");
-            await(edge, "the second server is in sync", () -> toSecond.call("INFO", "replication")
-                    .contains("master_link_status:up"));
+            await(
+                    edge,
+                    "the second server is in sync",
+                    () -> toSecond.call("INFO", "replication").contains("master_link_status:up"));
 
             assertThat(toFirst.call("FAILOVER", "TO", HOST, Integer.toString(second.port())))
                     .startsWith("+OK");

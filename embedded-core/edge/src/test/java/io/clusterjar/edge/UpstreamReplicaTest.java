@@ -49,9 +49,10 @@ class UpstreamReplicaTest {
 
     private static void assertReplicates(EdgeRedisBuilder builder) {
         try (EdgeRedis edge = builder.start()) {
-            edge.machine().deployment().await().until("the link is up", () -> node(edge)
-                    .status()
-                    .linkUp());
+            edge.machine()
+                    .deployment()
+                    .await()
+                    .until("the link is up", () -> node(edge).status().linkUp());
             assertThat(edge.client().get("price")).isEqualTo("5");
         }
     }
@@ -204,8 +205,12 @@ class UpstreamReplicaTest {
         try (EmbeddedRedis central = central(EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8))) {
             EdgeRedisBuilder builder = edge().replicaOf(Upstream.at(HOST, central.port()));
             try (EdgeRedis edge = builder.start()) {
-                central.await().until("the health has the cause", () -> edge.health().reasons().stream()
-                        .anyMatch(reason -> reason.contains("RDB format version") && reason.contains(advice)));
+                central.await()
+                        .until(
+                                "the health has the cause",
+                                () -> edge.health().reasons().stream()
+                                        .anyMatch(reason ->
+                                                reason.contains("RDB format version") && reason.contains(advice)));
             }
             assertThat(CapturedLog.lines())
                     .anyMatch(line -> line.contains("Failed trying to load") && line.contains(advice))

@@ -67,24 +67,23 @@ record VariableName(String kind, String name) {
         for (int pc = 0; pc < end; pc++) {
             int instruction = code[pc];
             int a = Opcode.a(instruction);
-            boolean sets =
-                    switch (Opcode.of(instruction)) {
-                        case Opcode.SETGLOBAL,
-                                Opcode.SETUPVAL,
-                                Opcode.SETTABLE,
-                                Opcode.JMP,
-                                Opcode.EQ,
-                                Opcode.LT,
-                                Opcode.LE,
-                                Opcode.RETURN,
-                                Opcode.SETLIST,
-                                Opcode.CLOSE -> false;
-                        case Opcode.LOADNIL -> a <= register && register <= Opcode.b(instruction);
-                        case Opcode.SELF -> register == a || register == a + 1;
-                        case Opcode.TFORLOOP -> register >= a + 2;
-                        case Opcode.CALL, Opcode.TAILCALL -> register >= a;
-                        default -> register == a;
-                    };
+            boolean sets = switch (Opcode.of(instruction)) {
+                case Opcode.SETGLOBAL,
+                        Opcode.SETUPVAL,
+                        Opcode.SETTABLE,
+                        Opcode.JMP,
+                        Opcode.EQ,
+                        Opcode.LT,
+                        Opcode.LE,
+                        Opcode.RETURN,
+                        Opcode.SETLIST,
+                        Opcode.CLOSE -> false;
+                case Opcode.LOADNIL -> a <= register && register <= Opcode.b(instruction);
+                case Opcode.SELF -> register == a || register == a + 1;
+                case Opcode.TFORLOOP -> register >= a + 2;
+                case Opcode.CALL, Opcode.TAILCALL -> register >= a;
+                default -> register == a;
+            };
             if (sets) {
                 last = pc;
             }

@@ -71,10 +71,11 @@ final class ProgramComparison {
     }
 
     private static String roundNumbers(String printed) {
-        return NUMBER.matcher(normalise(printed)).replaceAll(number -> new BigDecimal(number.group())
-                .round(ROUNDING)
-                .stripTrailingZeros()
-                .toString());
+        return NUMBER.matcher(normalise(printed))
+                .replaceAll(number -> new BigDecimal(number.group())
+                        .round(ROUNDING)
+                        .stripTrailingZeros()
+                        .toString());
     }
 
     static String normalise(String printed) {

@@ -243,15 +243,14 @@ final class RandomProgram {
 
     private boolean isApplicable(Alternative alternative) {
         for (String context : alternative.contexts) {
-            boolean satisfied =
-                    switch (context) {
-                        case "risk" -> inPcall;
-                        case "function" -> inFunction;
-                        case "dots" -> hasVarargs;
-                        case "loop" -> inLoop;
-                        case "globals" -> !sandboxed;
-                        default -> throw new IllegalStateException("place=" + context);
-                    };
+            boolean satisfied = switch (context) {
+                case "risk" -> inPcall;
+                case "function" -> inFunction;
+                case "dots" -> hasVarargs;
+                case "loop" -> inLoop;
+                case "globals" -> !sandboxed;
+                default -> throw new IllegalStateException("place=" + context);
+            };
             if (!satisfied) {
                 return false;
             }

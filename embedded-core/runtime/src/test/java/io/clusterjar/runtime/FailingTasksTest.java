@@ -119,8 +119,10 @@ class FailingTasksTest extends TwoHostFixture {
                 }))
                 .hasMessageContaining("Too many open files");
 
-        assertThat(made).hasSize(2).allSatisfy(poller -> assertThatThrownBy(poller::selectNow)
-                .isInstanceOf(ClosedSelectorException.class));
+        assertThat(made)
+                .hasSize(2)
+                .allSatisfy(
+                        poller -> assertThatThrownBy(poller::selectNow).isInstanceOf(ClosedSelectorException.class));
     }
 
     @Test

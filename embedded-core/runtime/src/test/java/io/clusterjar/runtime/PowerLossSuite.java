@@ -32,12 +32,14 @@ abstract class PowerLossSuite extends TwoHostFixture {
 
     private NodeHost powerOn(Address at, StreamPlane plane) {
         NodeHost again = runtime.createHost("b");
-        runtime.call(again, () -> again.net().listen(new Listener(at, plane, Transport.TCP), stream -> {
-            StreamRecorder recorder = new StreamRecorder();
-            recorder.stream = stream;
-            accepted.add(recorder);
-            return recorder;
-        }));
+        runtime.call(
+                again,
+                () -> again.net().listen(new Listener(at, plane, Transport.TCP), stream -> {
+                    StreamRecorder recorder = new StreamRecorder();
+                    recorder.stream = stream;
+                    accepted.add(recorder);
+                    return recorder;
+                }));
         return again;
     }
 

@@ -72,12 +72,14 @@ abstract class RealTimeSuite extends SocketFailureSuite {
                 for (Socket socket : List.of(nearB, farB, nearA, farA)) {
                     assertThat(roundTrip(socket, "before")).isEqualTo("before");
                 }
-                Address translated = runtime.call(b, () -> accepted.stream()
-                        .filter(recorder -> recorder.stream.remote().port() == nearB.getLocalPort())
-                        .findFirst()
-                        .orElseThrow()
-                        .stream
-                        .translate(atA));
+                Address translated = runtime.call(
+                        b,
+                        () -> accepted.stream()
+                                .filter(recorder -> recorder.stream.remote().port() == nearB.getLocalPort())
+                                .findFirst()
+                                .orElseThrow()
+                                .stream
+                                .translate(atA));
                 assertThat(translated).isEqualTo(near.addressOf(atA));
                 try (InjectedFault cut = runtime.network().isolate("b", LinkCut.BLACKHOLE)) {
                     assertThat(roundTrip(nearB, "x")).isEqualTo("x");
@@ -229,10 +231,12 @@ abstract class RealTimeSuite extends SocketFailureSuite {
     void shouldNameThePortWhenItIsTaken() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 5, java.net.InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            assertThatThrownBy(() -> runtime.call(b, () -> b.net()
-                            .listen(
-                                    Listener.ofClients(new Address("127.0.0.1", port)),
-                                    stream -> new StreamRecorder())))
+            assertThatThrownBy(() -> runtime.call(
+                            b,
+                            () -> b.net()
+                                    .listen(
+                                            Listener.ofClients(new Address("127.0.0.1", port)),
+                                            stream -> new StreamRecorder())))
                     .isInstanceOf(java.io.UncheckedIOException.class)
                     .hasMessageContaining(Integer.toString(port));
         }

@@ -211,8 +211,10 @@ abstract class RuntimeSuite extends LinkFaultSuite {
     void shouldHandleQueuedEventsWhenResumed() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         List<String> ticks = new ArrayList<>();
-        runtime.call(b, () -> b.timers()
-                .after(100, () -> ticks.add("tick at " + b.clock().monotonicNs() / 1_000_000)));
+        runtime.call(
+                b,
+                () -> b.timers()
+                        .after(100, () -> ticks.add("tick at " + b.clock().monotonicNs() / 1_000_000)));
         long beforeMs = runtime.<Long>call(b, () -> b.clock().monotonicNs()) / 1_000_000;
         b.pause();
         write(a, client, "x");

@@ -85,24 +85,29 @@ abstract class SocketSuite extends RuntimeSuite {
     @Test
     void shouldDetectAClientDisconnect() throws Exception {
         CountDownLatch ended = new CountDownLatch(1);
-        Address at = runtime.call(b, () -> b.net()
-                .listen(
-                        Listener.ofClients(new Address("127.0.0.1", 0)),
-                        stream -> new io.clusterjar.engine.port.net.StreamHandler() {
-                            @Override
-                            public void onData(
-                                    io.clusterjar.engine.port.net.Stream from, byte[] bytes, int offset, int length) {}
+        Address at = runtime.call(
+                b,
+                () -> b.net()
+                        .listen(
+                                Listener.ofClients(new Address("127.0.0.1", 0)),
+                                stream -> new io.clusterjar.engine.port.net.StreamHandler() {
+                                    @Override
+                                    public void onData(
+                                            io.clusterjar.engine.port.net.Stream from,
+                                            byte[] bytes,
+                                            int offset,
+                                            int length) {}
 
-                            @Override
-                            public void onClose(
-                                    io.clusterjar.engine.port.net.Stream closed,
-                                    io.clusterjar.engine.port.net.CloseCause cause) {
-                                if (cause == io.clusterjar.engine.port.net.CloseCause.END_OF_STREAM) {
-                                    ended.countDown();
-                                }
-                            }
-                        })
-                .address());
+                                    @Override
+                                    public void onClose(
+                                            io.clusterjar.engine.port.net.Stream closed,
+                                            io.clusterjar.engine.port.net.CloseCause cause) {
+                                        if (cause == io.clusterjar.engine.port.net.CloseCause.END_OF_STREAM) {
+                                            ended.countDown();
+                                        }
+                                    }
+                                })
+                        .address());
         open(at).close();
         assertThat(ended.await(TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     }
@@ -127,13 +132,15 @@ abstract class SocketSuite extends RuntimeSuite {
     @Test
     void shouldSendWhatIsQueuedBeforeItCloses() throws Exception {
         byte[] payload = new byte[4_000_000];
-        Address at = runtime.call(b, () -> b.net()
-                .listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> {
-                    stream.write(payload, 0, payload.length);
-                    stream.close();
-                    return new StreamRecorder();
-                })
-                .address());
+        Address at = runtime.call(
+                b,
+                () -> b.net()
+                        .listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> {
+                            stream.write(payload, 0, payload.length);
+                            stream.close();
+                            return new StreamRecorder();
+                        })
+                        .address());
         try (Socket client = open(at)) {
             assertThat(client.getInputStream().readAllBytes()).hasSize(payload.length);
         }

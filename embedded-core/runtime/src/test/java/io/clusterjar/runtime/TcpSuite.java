@@ -381,12 +381,14 @@ abstract class TcpSuite extends KeepAliveSuite {
         write(a, client, "x");
         b.kill();
         NodeHost again = runtime.createHost("b");
-        runtime.call(again, () -> again.net().listen(Listener.ofBus(at, false), stream -> {
-            StreamRecorder recorder = new StreamRecorder();
-            recorder.stream = stream;
-            accepted.add(recorder);
-            return recorder;
-        }));
+        runtime.call(
+                again,
+                () -> again.net().listen(Listener.ofBus(at, false), stream -> {
+                    StreamRecorder recorder = new StreamRecorder();
+                    recorder.stream = stream;
+                    accepted.add(recorder);
+                    return recorder;
+                }));
         cut.close();
         advance(Duration.ofSeconds(1));
         assertThat(client.events).containsExactly("open");

@@ -47,17 +47,19 @@ abstract class TwoHostFixture {
     }
 
     Net.Binding listen(NodeHost host, StreamPlane plane, boolean echo) {
-        return runtime.call(host, () -> host.net()
-                .listen(
-                        plane == StreamPlane.BUS
-                                ? Listener.ofBus(new Address("127.0.0.1", 17_999), false)
-                                : Listener.ofClients(new Address("127.0.0.1", 0)),
-                        stream -> {
-                            StreamRecorder recorder = new StreamRecorder(echo);
-                            recorder.stream = stream;
-                            accepted.add(recorder);
-                            return recorder;
-                        }));
+        return runtime.call(
+                host,
+                () -> host.net()
+                        .listen(
+                                plane == StreamPlane.BUS
+                                        ? Listener.ofBus(new Address("127.0.0.1", 17_999), false)
+                                        : Listener.ofClients(new Address("127.0.0.1", 0)),
+                                stream -> {
+                                    StreamRecorder recorder = new StreamRecorder(echo);
+                                    recorder.stream = stream;
+                                    accepted.add(recorder);
+                                    return recorder;
+                                }));
     }
 
     StreamRecorder connect(NodeHost from, Address to, StreamPlane plane) {

@@ -35,7 +35,8 @@ class VirtualSocketTest {
     @BeforeEach
     void listen() {
         Net.Binding listener = runtime.call(
-                server, () -> server.net().listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> {
+                server,
+                () -> server.net().listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> {
                     StreamRecorder recorder = new StreamRecorder(true);
                     recorder.stream = stream;
                     accepted.add(recorder);

@@ -25,11 +25,10 @@ final class ServerTrace implements ClusterTrace {
     @Override
     public void log(Severity severity, String text) {
         updateRole.run();
-        ServerLog.Level level =
-                switch (severity) {
-                    case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
-                    case EXPECTED, FAULT, WARNING -> ServerLog.Level.WARNING;
-                };
+        ServerLog.Level level = switch (severity) {
+            case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
+            case EXPECTED, FAULT, WARNING -> ServerLog.Level.WARNING;
+        };
         log.log(
                 repeats.tryAcquire(text, System.nanoTime()) ? level : ServerLog.Level.VERBOSE,
                 text.replace('\r', ' ').replace('\n', ' '));

@@ -53,10 +53,13 @@ class SentinelRunnerTest {
             try (ForkedServer sentinel = ForkedServer.start(directory, "watch.conf", "--sentinel")
                             .awaitLine("* +slave slave 127.0.0.1:" + replica.port());
                     Jedis jedis = ForkedServer.client(port)) {
-                redis.await().until("it has asked the replica", () -> jedis.sentinelReplicas("cart")
-                        .get(0)
-                        .get("master-link-status")
-                        .equals("ok"));
+                redis.await()
+                        .until(
+                                "it has asked the replica",
+                                () -> jedis.sentinelReplicas("cart")
+                                        .get(0)
+                                        .get("master-link-status")
+                                        .equals("ok"));
                 // not earlier, or a stall could trigger a failover
                 jedis.sentinelSet("cart", Map.of("down-after-milliseconds", "300"));
                 master.crash();
@@ -98,10 +101,13 @@ class SentinelRunnerTest {
             try (ForkedServer sentinel = ForkedServer.start(directory, "watch.conf", "--sentinel")
                             .awaitLine("# +monitor master cart");
                     Jedis jedis = ForkedServer.client(port)) {
-                redis.await().until("it has asked the replica", () -> jedis.sentinelReplicas("cart")
-                        .get(0)
-                        .get("master-link-status")
-                        .equals("ok"));
+                redis.await()
+                        .until(
+                                "it has asked the replica",
+                                () -> jedis.sentinelReplicas("cart")
+                                        .get(0)
+                                        .get("master-link-status")
+                                        .equals("ok"));
                 jedis.sendCommand(Protocol.Command.SENTINEL, "SIMULATE-FAILURE", "crash-after-election");
                 jedis.sentinelFailover("cart");
 

@@ -315,9 +315,11 @@ class TutorialTest {
         startInTheirDirectories(List.of(master, replica));
         assertThat(cluster("add-node", master, at(first))).contains("[OK] New node added correctly.");
         String id = call(master, "CLUSTER", "MYID");
-        await("all know the new master", () -> daemons.keySet().stream()
-                .filter(port -> port != replica)
-                .allMatch(port -> call(port, "CLUSTER", "NODES").contains(id)));
+        await(
+                "all know the new master",
+                () -> daemons.keySet().stream()
+                        .filter(port -> port != replica)
+                        .allMatch(port -> call(port, "CLUSTER", "NODES").contains(id)));
         assertThat(cluster("add-node", replica, at(first), "--cluster-slave", "--cluster-master-id", id))
                 .contains("[OK] New node added correctly.");
         await("eight nodes", this::isConverged);

@@ -169,8 +169,9 @@ class InitialDataTest {
                 .config("rename-command", "RESTORE \"\"")
                 .initialData(file("SET a 1\nSELECT 3\nPUT b 2\n*3\r\n$3\r\nSET\r\n$1\r\nc\r\n$2\r\n\r\n\r\n"))
                 .startStepped(1)) {
-            assertThat(redis.nodes()).allSatisfy(node -> assertThat((String) node.execute("INFO", "keyspace"))
-                    .contains("db0:keys=1", "db3:keys=2"));
+            assertThat(redis.nodes())
+                    .allSatisfy(node -> assertThat((String) node.execute("INFO", "keyspace"))
+                            .contains("db0:keys=1", "db3:keys=2"));
             redis.reset();
             assertThat(keys(redis.nodes())).isEqualTo(12);
         }
@@ -182,8 +183,9 @@ class InitialDataTest {
                 .version(ServerVersion.VALKEY_9_1)
                 .config("cluster-databases", "2")
                 .startStepped(1)) {
-            assertThat(cluster.nodes()).allSatisfy(node -> assertThat((String) node.execute("INFO", "keyspace"))
-                    .contains("db1:keys=1"));
+            assertThat(cluster.nodes())
+                    .allSatisfy(node -> assertThat((String) node.execute("INFO", "keyspace"))
+                            .contains("db1:keys=1"));
         }
     }
 

@@ -55,13 +55,14 @@ class OutsideNodesTest {
                 EmbeddedCluster remote = member()) {
             local.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             join(local, remote);
-            local.await().untilAsserted(() -> local.node(0)
-                    .execute(
-                            "CLUSTER",
-                            "SETSLOT",
-                            "0",
-                            "MIGRATING",
-                            remote.node(0).id()));
+            local.await()
+                    .untilAsserted(() -> local.node(0)
+                            .execute(
+                                    "CLUSTER",
+                                    "SETSLOT",
+                                    "0",
+                                    "MIGRATING",
+                                    remote.node(0).id()));
 
             assertExportRefused(local, remote.node(0));
         }
@@ -75,13 +76,15 @@ class OutsideNodesTest {
             try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
                 central.initialMaster().execute("SET", "price", "7");
                 replica.execute("REPLICAOF", "127.0.0.1", "" + central.port());
-                local.await().untilAsserted(() -> assertThat(replica.execute("GET", "price"))
-                        .isEqualTo("7"));
+                local.await()
+                        .untilAsserted(() ->
+                                assertThat(replica.execute("GET", "price")).isEqualTo("7"));
                 local.exportData(file);
                 assertPriceIn(file);
             }
-            local.await().untilAsserted(() -> assertThat((String) replica.execute("INFO", "replication"))
-                    .contains("master_link_status:down"));
+            local.await()
+                    .untilAsserted(() -> assertThat((String) replica.execute("INFO", "replication"))
+                            .contains("master_link_status:down"));
             local.exportData(file);
             assertPriceIn(file);
         }
@@ -115,8 +118,11 @@ class OutsideNodesTest {
             master.execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             join(local, remote);
             remote.node(0).execute("CLUSTER", "REPLICATE", master.id());
-            local.await().until("the replica is online", () -> String.valueOf(master.execute("INFO", "replication"))
-                    .contains("state=online"));
+            local.await()
+                    .until(
+                            "the replica is online",
+                            () -> String.valueOf(master.execute("INFO", "replication"))
+                                    .contains("state=online"));
 
             Fault cut = local.network().allLinks().cut(CutMode.BLACKHOLE);
             master.execute("SET", "k", "1");
@@ -138,9 +144,11 @@ class OutsideNodesTest {
                 EmbeddedRedis remote = EmbeddedRedis.builder().start()) {
             remote.node(0).execute("SET", "k", "1");
             local.node(1).execute("REPLICAOF", "127.0.0.1", "" + remote.port());
-            local.await().until("the replica is linked", () -> String.valueOf(
-                            local.node(1).execute("INFO", "replication"))
-                    .contains("master_link_status:up"));
+            local.await()
+                    .until(
+                            "the replica is linked",
+                            () -> String.valueOf(local.node(1).execute("INFO", "replication"))
+                                    .contains("master_link_status:up"));
 
             assertExportRefused(local, remote.node(0));
         }

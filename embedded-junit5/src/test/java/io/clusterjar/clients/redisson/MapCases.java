@@ -82,8 +82,10 @@ interface MapCases extends RedissonFixture {
 
         writer.put("price", "2");
 
-        redis().await().until("the change has come", () -> "2"
-                .equals(reader.getCachedMap().get("price")));
+        redis().await()
+                .until(
+                        "the change has come",
+                        () -> "2".equals(reader.getCachedMap().get("price")));
         writer.destroy();
         reader.destroy();
     }

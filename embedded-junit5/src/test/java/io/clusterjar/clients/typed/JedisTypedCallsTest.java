@@ -118,13 +118,16 @@ class JedisTypedCallsTest extends TypedCalls {
                 .add(
                         GeoRadiusParam.class,
                         line -> GeoRadiusParam.geoRadiusParam().count(2).sortAscending())
-                .add(GeoRadiusStoreParam.class, line -> GeoRadiusStoreParam.geoRadiusStoreParam()
-                        .store(line.nextWord()))
-                .add(GeoSearchParam.class, line -> GeoSearchParam.geoSearchParam()
-                        .fromLonLat(15, 37)
-                        .byBox(400, 400, GeoUnit.KM)
-                        .asc()
-                        .count(2))
+                .add(
+                        GeoRadiusStoreParam.class,
+                        line -> GeoRadiusStoreParam.geoRadiusStoreParam().store(line.nextWord()))
+                .add(
+                        GeoSearchParam.class,
+                        line -> GeoSearchParam.geoSearchParam()
+                                .fromLonLat(15, 37)
+                                .byBox(400, 400, GeoUnit.KM)
+                                .asc()
+                                .count(2))
                 .add(XAddParams.class, line -> XAddParams.xAddParams().id("9-1").maxLen(3))
                 .add(
                         XReadParams.class,
@@ -132,13 +135,15 @@ class JedisTypedCallsTest extends TypedCalls {
                 .add(
                         XReadGroupParams.class,
                         line -> XReadGroupParams.xReadGroupParams().count(2).block(1))
-                .add(XAutoClaimParams.class, line -> XAutoClaimParams.xAutoClaimParams()
-                        .count(5))
+                .add(
+                        XAutoClaimParams.class,
+                        line -> XAutoClaimParams.xAutoClaimParams().count(5))
                 .add(
                         XClaimParams.class,
                         line -> XClaimParams.xClaimParams().idle(7).force())
-                .add(XPendingParams.class, line -> XPendingParams.xPendingParams("-", "+", 5)
-                        .consumer("c"))
+                .add(
+                        XPendingParams.class,
+                        line -> XPendingParams.xPendingParams("-", "+", 5).consumer("c"))
                 .add(XTrimParams.class, line -> XTrimParams.xTrimParams().minId("2-1"))
                 .add(
                         SortingParams.class,

@@ -111,10 +111,12 @@ class LettuceTypedCallsTest extends TypedCalls {
     @SuppressWarnings("deprecation") // includes STRALGO, which Redis 7.2 does not have
     private static void strings(CallArguments.Factories factories) {
         factories
-                .add(BitFieldArgs.class, line -> new BitFieldArgs()
-                        .get(BitFieldArgs.unsigned(8), 0)
-                        .overflow(BitFieldArgs.OverflowType.SAT)
-                        .incrBy(BitFieldArgs.signed(5), 100, 7))
+                .add(
+                        BitFieldArgs.class,
+                        line -> new BitFieldArgs()
+                                .get(BitFieldArgs.unsigned(8), 0)
+                                .overflow(BitFieldArgs.OverflowType.SAT)
+                                .incrBy(BitFieldArgs.signed(5), 100, 7))
                 .add(GetExArgs.class, line -> GetExArgs.Builder.ex(100))
                 .add(LcsArgs.class, line -> {
                     String[] keys = line.remainingWords().toArray(String[]::new); // none if they are parameters
@@ -155,9 +157,11 @@ class LettuceTypedCallsTest extends TypedCalls {
                 .add(
                         XClaimArgs.class,
                         line -> XClaimArgs.Builder.minIdleTime(0).idle(7).force())
-                .add(XAutoClaimArgs.class, line -> XAutoClaimArgs.Builder.xautoclaim(
-                                Consumer.from(line.nextWord(), line.nextWord()), 0L, line.nextWord())
-                        .count(5))
+                .add(
+                        XAutoClaimArgs.class,
+                        line -> XAutoClaimArgs.Builder.xautoclaim(
+                                        Consumer.from(line.nextWord(), line.nextWord()), 0L, line.nextWord())
+                                .count(5))
                 .add(
                         XPendingArgs.class,
                         line -> XPendingArgs.Builder.xpending(

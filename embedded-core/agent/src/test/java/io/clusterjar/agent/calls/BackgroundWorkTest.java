@@ -198,10 +198,11 @@ class BackgroundWorkTest {
                 .endsWithThreads()
                 .workload(ApplicationWorkload.of(Worker.class).scenario(ReadsAtOnce.class));
 
-        assertThat(IntStream.rangeClosed(1, 10).mapToObj(seed -> simulation
-                        .runSeed(seed, FaultPlan.NONE)
-                        .probes()
-                        .contains("stale")))
+        assertThat(IntStream.rangeClosed(1, 10)
+                        .mapToObj(seed -> simulation
+                                .runSeed(seed, FaultPlan.NONE)
+                                .probes()
+                                .contains("stale")))
                 .contains(true, false);
     }
 

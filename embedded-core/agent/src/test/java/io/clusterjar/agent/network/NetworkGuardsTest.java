@@ -156,8 +156,9 @@ class NetworkGuardsTest {
             DatagramPacket packet = new DatagramPacket(new byte[1], 1, receiver.getLocalAddress());
 
             assertFails("opened a datagram socket", (run, node) -> new DatagramSocket(ANY_PORT).send(packet));
-            assertFails("opened a datagram socket", (run, node) -> DatagramChannel.open()
-                    .close());
+            assertFails(
+                    "opened a datagram socket",
+                    (run, node) -> DatagramChannel.open().close());
             assertFails("used a real socket", (run, node) -> openedOutside.send(packet));
 
             receiver.configureBlocking(false);
@@ -176,12 +177,15 @@ class NetworkGuardsTest {
 
     @Test
     void shouldFailWhenAnUnsupportedChannelIsOpened() {
-        assertFails("asynchronous socket channel", (run, node) -> AsynchronousSocketChannel.open()
-                .close());
-        assertFails("asynchronous socket channel", (run, node) -> AsynchronousServerSocketChannel.open()
-                .close());
-        assertFails("Unix domain socket", (run, node) -> SocketChannel.open(StandardProtocolFamily.UNIX)
-                .close());
+        assertFails(
+                "asynchronous socket channel",
+                (run, node) -> AsynchronousSocketChannel.open().close());
+        assertFails(
+                "asynchronous socket channel",
+                (run, node) -> AsynchronousServerSocketChannel.open().close());
+        assertFails(
+                "Unix domain socket",
+                (run, node) -> SocketChannel.open(StandardProtocolFamily.UNIX).close());
         assertFails("operating system pipe", (run, node) -> Pipe.open());
     }
 

@@ -57,8 +57,10 @@ public final class RedissonRecovery implements RecoverableClient {
                 scan();
             }
         }
-        Polling.atMost(RESUBSCRIBE_TIMEOUT, "Redisson has subscribed again", () -> missingChannels()
-                .isEmpty());
+        Polling.atMost(
+                RESUBSCRIBE_TIMEOUT,
+                "Redisson has subscribed again",
+                () -> missingChannels().isEmpty());
         Polling.until("all connections of Redisson are open", this::pingAll);
         List<Reflected> stalled =
                 connections().stream().filter(RedissonRecovery::isStalled).toList();
@@ -132,9 +134,12 @@ public final class RedissonRecovery implements RecoverableClient {
                         connection.call("async", codec, ping, new Object[0]).as(Future.class));
             }
         }
-        Polling.atMost(PING_TIMEOUT, "Redisson's connections answer", () -> pings.entrySet().stream()
-                .allMatch(it ->
-                        it.getValue().isDone() || !it.getKey().call("isActive").isTrue()));
+        Polling.atMost(
+                PING_TIMEOUT,
+                "Redisson's connections answer",
+                () -> pings.entrySet().stream()
+                        .allMatch(it -> it.getValue().isDone()
+                                || !it.getKey().call("isActive").isTrue()));
         pings.entrySet()
                 .removeIf(it ->
                         it.getValue().isDone() && it.getKey().call("isActive").isTrue());
@@ -169,8 +174,9 @@ public final class RedissonRecovery implements RecoverableClient {
                 () -> !isStalled(connection) || releasedNs(connection) != releasedNs);
         if (releasedNs(connection) != releasedNs) { // Until the channel closes, the next poll can lose an element.
             Polling.atMost(
-                    CLOSE_TIMEOUT, "Redisson has closed the channel of a lost poll", () -> !channel.call("isActive")
-                            .isTrue());
+                    CLOSE_TIMEOUT,
+                    "Redisson has closed the channel of a lost poll",
+                    () -> !channel.call("isActive").isTrue());
         }
     }
 

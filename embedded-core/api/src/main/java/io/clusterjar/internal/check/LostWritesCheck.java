@@ -89,12 +89,11 @@ public final class LostWritesCheck {
         History.Pending pending = history.invoke("at the end", kind, key, null);
         Server owner = deployment.query(() -> masterOf(key));
         try {
-            Object reply =
-                    switch (kind) {
-                        case MEMBERS -> owner.administer("SMEMBERS", key);
-                        case ELEMENTS -> owner.administer("LRANGE", key, "0", "-1");
-                        default -> owner.administer("GET", key);
-                    };
+            Object reply = switch (kind) {
+                case MEMBERS -> owner.administer("SMEMBERS", key);
+                case ELEMENTS -> owner.administer("LRANGE", key, "0", "-1");
+                default -> owner.administer("GET", key);
+            };
             if (kind == Kind.READ) {
                 pending.ok((String) reply);
             } else {

@@ -72,12 +72,15 @@ public final class ClientViews implements Resettable {
 
     /** Returns whether the redirect points to the address of {@code node} in any view. */
     public boolean isViewAddress(Server node, Redirect redirect) {
-        return deployment.launcher().query(() -> views.values().stream()
-                .anyMatch(view -> redirect.pointsTo(view.ports
-                                .addressOf(node.managedNode().address())
-                                .toString())
-                        || redirect.pointsTo(view.ports
-                                .addressOf(node.managedNode().addresses().announced())
-                                .toString())));
+        return deployment
+                .launcher()
+                .query(() -> views.values().stream()
+                        .anyMatch(view -> redirect.pointsTo(view.ports
+                                        .addressOf(node.managedNode().address())
+                                        .toString())
+                                || redirect.pointsTo(view.ports
+                                        .addressOf(
+                                                node.managedNode().addresses().announced())
+                                        .toString())));
     }
 }

@@ -113,9 +113,10 @@ public final class ClusterTopology extends DeploymentTopology {
         // A link to a wrong announced address never opens, which the start has reported.
         var unused = deployment.await().atMost(LINK_TIMEOUT).tryUntil(() -> {
             List<Server> running = deployment.runningNodes();
-            return running.stream().allMatch(node -> running.stream()
-                    .allMatch(
-                            other -> !node.knows(other.id()) || node.inspector().hasBusLinksWith(other.id())));
+            return running.stream()
+                    .allMatch(node -> running.stream()
+                            .allMatch(other ->
+                                    !node.knows(other.id()) || node.inspector().hasBusLinksWith(other.id())));
         });
     }
 

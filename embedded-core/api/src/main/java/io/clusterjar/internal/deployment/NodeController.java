@@ -103,8 +103,10 @@ public final class NodeController implements Resettable {
     private Fault pause(Server node, FaultValue value) {
         requireManaged(node, "pause()");
         return faults.inject(
-                value, node, () -> launcher.lifecycle().pause(node.managedNode()), () -> launcher.lifecycle()
-                        .resume(node.managedNode()));
+                value,
+                node,
+                () -> launcher.lifecycle().pause(node.managedNode()),
+                () -> launcher.lifecycle().resume(node.managedNode()));
     }
 
     public Fault pause(Server node, Duration duration) {

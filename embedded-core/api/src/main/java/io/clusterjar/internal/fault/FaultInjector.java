@@ -197,11 +197,10 @@ public final class FaultInjector {
         } else if (fault.has("swapWith")) {
             return swap(fault);
         }
-        boolean needsRedis =
-                switch (fault.kind()) {
-                    case LOADING, DAMAGE_FILE, LOSE_DISK, ROLLBACK_DISK -> true;
-                    default -> fault.type().target() == Target.OPERATION;
-                };
+        boolean needsRedis = switch (fault.kind()) {
+            case LOADING, DAMAGE_FILE, LOSE_DISK, ROLLBACK_DISK -> true;
+            default -> fault.type().target() == Target.OPERATION;
+        };
         List<AppInstance> instances = fault.instanceNames().stream()
                 .map(name -> attribute("node", () -> deployment.instances().named(name)))
                 .toList();
@@ -323,9 +322,12 @@ public final class FaultInjector {
     }
 
     private List<Server> servers(FaultValue fault, String parameter, Predicate<Server> filter) {
-        return matches(fault, parameter, () -> targets.servers(fault.selector(parameter)).stream()
-                .filter(filter)
-                .toList());
+        return matches(
+                fault,
+                parameter,
+                () -> targets.servers(fault.selector(parameter)).stream()
+                        .filter(filter)
+                        .toList());
     }
 
     /** Resolves a selector to Redis nodes. In a direct injection, {@code all} also covers later nodes. */

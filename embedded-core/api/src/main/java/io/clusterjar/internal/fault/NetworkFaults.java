@@ -79,12 +79,11 @@ public record NetworkFaults(Deployment deployment) {
         fault.list("types", BusMessageType.class).forEach(type -> selected[type.ordinal()] = true);
         Predicate<BusMessage> predicate =
                 message -> message.type() >= 0 && message.type() < selected.length && selected[message.type()];
-        MessageFilter.Action action =
-                switch (fault.kind()) {
-                    case HOLD_MESSAGES -> MessageFilter.Action.HOLD;
-                    case DROP_MESSAGES -> MessageFilter.Action.DROP;
-                    default -> MessageFilter.Action.DUPLICATE;
-                };
+        MessageFilter.Action action = switch (fault.kind()) {
+            case HOLD_MESSAGES -> MessageFilter.Action.HOLD;
+            case DROP_MESSAGES -> MessageFilter.Action.DROP;
+            default -> MessageFilter.Action.DUPLICATE;
+        };
         Links links = Links.between(endpoints(fault.selector("a")), endpoints(fault.selector("b")))
                 .oneWay()
                 .on(StreamPlane.BUS);

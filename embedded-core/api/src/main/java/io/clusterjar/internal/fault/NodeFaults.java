@@ -76,10 +76,11 @@ public final class NodeFaults {
             case LOADING -> {
                 LoadCause cause = fault.get("cause", LoadCause.class);
                 boolean possible = cause == LoadCause.RESTART ? isUp(node) : LoadingHolds.canSynchronise(node);
-                yield restartStep(node, fault, possible, () -> node.deployment()
-                        .nodeController()
-                        .loadingHolds()
-                        .begin(node, cause));
+                yield restartStep(
+                        node,
+                        fault,
+                        possible,
+                        () -> node.deployment().nodeController().loadingHolds().begin(node, cause));
             }
             case FAIL_FSYNC, FULL_DISK, SLOW_DISK -> {
                 Fault disk = inject(node, fault);

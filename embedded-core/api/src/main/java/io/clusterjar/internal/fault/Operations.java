@@ -56,15 +56,14 @@ record Operations(Deployment deployment, boolean step) {
 
     @Nullable
     Fault inject(Server node, FaultValue fault) {
-        Fault effect =
-                switch (fault.kind()) {
-                    case FAILOVER -> failover(node, fault);
-                    case CONFIG -> config(node, fault);
-                    case MOVE -> move(node, (int) fault.integer("from"));
-                    case WIPE -> wipe(node, fault);
-                    case DNS -> dns(node, fault);
-                    default -> throw new IllegalArgumentException(fault + " is not an operation on a node");
-                };
+        Fault effect = switch (fault.kind()) {
+            case FAILOVER -> failover(node, fault);
+            case CONFIG -> config(node, fault);
+            case MOVE -> move(node, (int) fault.integer("from"));
+            case WIPE -> wipe(node, fault);
+            case DNS -> dns(node, fault);
+            default -> throw new IllegalArgumentException(fault + " is not an operation on a node");
+        };
         return effect == null ? null : CompoundFault.registered(deployment.faultRegistry(), fault, List.of(effect));
     }
 

@@ -134,9 +134,11 @@ final class LossSearch {
         if (key == null || slotMoves.isEmpty() && movesByKey.isEmpty()) {
             return List.of();
         }
-        List<Move> all = new ArrayList<>(movesBySlot.computeIfAbsent(key.slot(), slot -> slotMoves.stream()
-                .filter(move -> move.firstSlot() <= slot && slot <= move.lastSlot())
-                .toList()));
+        List<Move> all = new ArrayList<>(movesBySlot.computeIfAbsent(
+                key.slot(),
+                slot -> slotMoves.stream()
+                        .filter(move -> move.firstSlot() <= slot && slot <= move.lastSlot())
+                        .toList()));
         all.addAll(movesByKey.getOrDefault(key.hash(), List.of()));
         all.sort(Comparator.comparingLong(Move::order));
         return all;

@@ -167,8 +167,9 @@ final class EventTrace implements InstanceTrace {
         if (step.equals(MANUAL_FAILOVER_TIMED_OUT)) {
             fault("Manual failover timed out.");
         }
-        String named = NodeIds.PATTERN.matcher(step).replaceAll(id -> recorder.laneOfId(id.group())
-                .name());
+        String named = NodeIds.PATTERN
+                .matcher(step)
+                .replaceAll(id -> recorder.laneOfId(id.group()).name());
         recorder.record(EventKind.MANUAL_FAILOVER, node, null, named);
     }
 

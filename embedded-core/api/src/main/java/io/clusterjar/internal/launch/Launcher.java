@@ -353,8 +353,9 @@ public final class Launcher implements AutoCloseable {
             recorder.clear();
             requests.pruneJournals();
             MastersBeforeReset masters = MastersBeforeReset.of(nodes());
-            nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
-                    .releaseMovedPorts());
+            nodes().stream()
+                    .filter(node -> !node.isDown())
+                    .forEach(node -> node.instance().releaseMovedPorts());
             for (ManagedNode node : nodes()) {
                 if (node.isAsleep() || node.profile() != node.version().initialProfile()) {
                     lifecycle.crash(node); // a sleeping node would not process the reset, and a version needs a restart

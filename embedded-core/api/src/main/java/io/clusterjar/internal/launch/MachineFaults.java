@@ -25,18 +25,24 @@ public final class MachineFaults {
     }
 
     public void failFsync(ManagedNode node, boolean on) {
-        change(node, on ? "disk fails to sync" : "disk syncs again", () -> node.disk()
-                .setFailsFsync(on));
+        change(
+                node,
+                on ? "disk fails to sync" : "disk syncs again",
+                () -> node.disk().setFailsFsync(on));
     }
 
     public void fillDisk(ManagedNode node, boolean on) {
-        change(node, on ? "disk full" : "disk has space again", () -> node.disk()
-                .setFull(on));
+        change(
+                node,
+                on ? "disk full" : "disk has space again",
+                () -> node.disk().setFull(on));
     }
 
     public void slowDisk(ManagedNode node, Duration duration) {
-        change(node, "an fsync takes " + duration.toMillis() + " ms", () -> node.disk()
-                .setSyncMs(duration.toMillis()));
+        change(
+                node,
+                "an fsync takes " + duration.toMillis() + " ms",
+                () -> node.disk().setSyncMs(duration.toMillis()));
     }
 
     /** Returns a node's files, without the faults of its disk. Use them at a safepoint. */
@@ -56,8 +62,10 @@ public final class MachineFaults {
 
     /** Sets whether the node's files return to their current content whenever it stops. */
     public void rollBackDisk(ManagedNode node, boolean on) {
-        change(node, on ? "disk copied" : "disk keeps its changes again", () -> node.disk()
-                .setAfterExit(on ? copy(node) : null));
+        change(
+                node,
+                on ? "disk copied" : "disk keeps its changes again",
+                () -> node.disk().setAfterExit(on ? copy(node) : null));
     }
 
     /** Copies the files, and returns the action that restores them. */

@@ -172,8 +172,9 @@ public final class ExternalServers {
                 .filter(ClusterNodesEntry::isMaster)
                 .sorted(Comparator.comparingInt(ExternalServers::firstSlot))
                 .map(master -> Stream.concat(
-                                Stream.of(master), liveNodes.stream().filter(node -> node.masterId()
-                                        .equals(master.id())))
+                                Stream.of(master),
+                                liveNodes.stream()
+                                        .filter(node -> node.masterId().equals(master.id())))
                         .map(ClusterNodesEntry::address)
                         .toList())
                 .toList();

@@ -210,10 +210,11 @@ public final class AtomicSlotMigration {
     private boolean isComplete() {
         return isOwner(target)
                 && isIdle(source)
-                && cluster.masters().stream().allMatch(master -> master.managedNode()
-                        .ownerOf(slots.next(0))
-                        .filter(target.managedNode()::isAt)
-                        .isPresent());
+                && cluster.masters().stream()
+                        .allMatch(master -> master.managedNode()
+                                .ownerOf(slots.next(0))
+                                .filter(target.managedNode()::isAt)
+                                .isPresent());
     }
 
     private boolean isIdle(Server node) {

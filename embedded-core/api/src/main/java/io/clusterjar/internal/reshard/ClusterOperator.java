@@ -139,8 +139,9 @@ public final class ClusterOperator {
             cluster.serverRegistry().refresh();
         });
         HeldMigration.keyByKeyTo(node).forEach(HeldMigration::release);
-        awaitTopology("the replicas of " + node.name() + " are in sync with their new masters", () -> orphans.stream()
-                .allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
+        awaitTopology(
+                "the replicas of " + node.name() + " are in sync with their new masters",
+                () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
     }
 
     /** Cancels unfinished migrations to a node and returns their keys to the slot owners. */

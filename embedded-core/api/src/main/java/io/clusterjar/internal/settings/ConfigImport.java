@@ -294,17 +294,16 @@ final class ConfigImport implements RedisConfParser.Host {
             return ConfigDraft.MAXHEAP_REASON;
         }
         String subject = directive.argument(0);
-        boolean isExplicit =
-                switch (directive.name()) {
-                    case "user" ->
-                        hasExplicitAcl
-                                || (hasMachineLogins && subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
-                                || explicit.users().stream().anyMatch(user -> user.split(" ", 2)[0].equals(subject));
-                    case "rename-command" ->
-                        explicit.commandRenames().stream()
-                                .anyMatch(rename -> rename.from().equalsIgnoreCase(subject));
-                    default -> false;
-                };
+        boolean isExplicit = switch (directive.name()) {
+            case "user" ->
+                hasExplicitAcl
+                        || (hasMachineLogins && subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
+                        || explicit.users().stream().anyMatch(user -> user.split(" ", 2)[0].equals(subject));
+            case "rename-command" ->
+                explicit.commandRenames().stream()
+                        .anyMatch(rename -> rename.from().equalsIgnoreCase(subject));
+            default -> false;
+        };
         return isExplicit ? EXPLICIT : null;
     }
 

@@ -181,8 +181,9 @@ public final class MachineAddresses {
         }
         optional.remove(LOOPBACK);
         StringBuilder bind = new StringBuilder(LOOPBACK);
-        optional.stream().limit(MAX_BIND_ADDRESSES - 1).forEach(host -> bind.append(" -")
-                .append(host));
+        optional.stream()
+                .limit(MAX_BIND_ADDRESSES - 1)
+                .forEach(host -> bind.append(" -").append(host));
         config.set(ConfigKey.BIND, bind.toString());
     }
 }

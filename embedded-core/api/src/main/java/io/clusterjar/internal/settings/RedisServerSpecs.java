@@ -151,12 +151,11 @@ public final class RedisServerSpecs {
             config.set(ConfigKey.REQUIREPASS.configName(), password);
             config.imported(new ImportedFiles(null, "", null, config.imported().overridden()));
         }
-        ExternalServers.DataPolicy policy =
-                switch (data) {
-                    case REFUSE -> ExternalServers.DataPolicy.REFUSE;
-                    case KEEP -> ExternalServers.DataPolicy.KEEP;
-                    case FLUSH -> ExternalServers.DataPolicy.FLUSH;
-                };
+        ExternalServers.DataPolicy policy = switch (data) {
+            case REFUSE -> ExternalServers.DataPolicy.REFUSE;
+            case KEEP -> ExternalServers.DataPolicy.KEEP;
+            case FLUSH -> ExternalServers.DataPolicy.FLUSH;
+        };
         try {
             return new LaunchSpec(
                     planned.name(),

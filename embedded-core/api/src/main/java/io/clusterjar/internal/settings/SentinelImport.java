@@ -107,19 +107,18 @@ public final class SentinelImport {
 
     private void option(
             Directive directive, String option, Predicate<String> isExplicit, BiConsumer<String, String> validator) {
-        String reason =
-                switch (option) {
-                    case "announce-ip", "announce-port" -> "each sentinel announces its own address";
-                    case "notification-script", "client-reconfig-script" -> "scripts in a file are never run";
-                    case "myid",
-                            "current-epoch",
-                            "config-epoch",
-                            "leader-epoch",
-                            "known-replica",
-                            "known-slave",
-                            "known-sentinel" -> "saved state of another deployment";
-                    default -> isExplicit.test(option) ? "an explicit setting overrides it" : "";
-                };
+        String reason = switch (option) {
+            case "announce-ip", "announce-port" -> "each sentinel announces its own address";
+            case "notification-script", "client-reconfig-script" -> "scripts in a file are never run";
+            case "myid",
+                    "current-epoch",
+                    "config-epoch",
+                    "leader-epoch",
+                    "known-replica",
+                    "known-slave",
+                    "known-sentinel" -> "saved state of another deployment";
+            default -> isExplicit.test(option) ? "an explicit setting overrides it" : "";
+        };
         if (!reason.isEmpty()) {
             overridden.add(directive.overridden(reason));
             return;

@@ -61,13 +61,12 @@ record ServerFiles(String name, List<Directive> directives, ServerConfig paramet
         Map<String, String> lines = new HashMap<>();
         for (Directive line : directives) {
             ConfigKey key = parameters.find(line.name());
-            String subject =
-                    switch (line.name()) {
-                        case "user" -> "user " + line.argument(0);
-                        case "rename-command" -> "rename-command " + lowerCase(line.argument(0));
-                        case "sentinel" -> sentinelSubject(line);
-                        default -> key == null ? line.name() : key.configName();
-                    };
+            String subject = switch (line.name()) {
+                case "user" -> "user " + line.argument(0);
+                case "rename-command" -> "rename-command " + lowerCase(line.argument(0));
+                case "sentinel" -> sentinelSubject(line);
+                default -> key == null ? line.name() : key.configName();
+            };
             lines.put(subject, line.masked());
         }
         List<String> users =

@@ -42,8 +42,9 @@ public final class StartChecks {
     public static void warnOfDroppedDirectives(LaunchSpec launch) {
         ServerConfig config = launch.definitions().get(0).config();
         if (!launch.production()) {
-            config.skippedModuleDirectives().forEach(directive -> LazyLogger.of(StartChecks.class)
-                    .log(Level.WARNING, launch.name() + ": not applied: " + directive));
+            config.skippedModuleDirectives()
+                    .forEach(directive -> LazyLogger.of(StartChecks.class)
+                            .log(Level.WARNING, launch.name() + ": not applied: " + directive));
         }
     }
 
@@ -139,13 +140,15 @@ public final class StartChecks {
                 }
             }
         }
-        links.stream().flatMap(link -> link.problems().stream()).distinct().forEach(problem -> LazyLogger.of(
-                        StartChecks.class)
-                .log(
-                        Level.WARNING,
-                        launch.name() + ": " + problem + ". Real Redis servers would fail to connect to each"
-                                + " other (certificate verify failed). Embedded nodes connect because their"
-                                + " internal links do not use TLS"));
+        links.stream()
+                .flatMap(link -> link.problems().stream())
+                .distinct()
+                .forEach(problem -> LazyLogger.of(StartChecks.class)
+                        .log(
+                                Level.WARNING,
+                                launch.name() + ": " + problem + ". Real Redis servers would fail to connect to each"
+                                        + " other (certificate verify failed). Embedded nodes connect because their"
+                                        + " internal links do not use TLS"));
     }
 
     private static boolean hasCertificate(ServerConfig config) {

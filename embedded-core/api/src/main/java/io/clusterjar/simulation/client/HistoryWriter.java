@@ -102,10 +102,11 @@ final class HistoryWriter {
                                 .filter(node ->
                                         Handles.server(node).clientAddress().equals(server)),
                         // The node can have moved while the reply was in transit.
-                        nodes.stream().filter(node -> Handles.server(node)
-                                .managedNode()
-                                .addresses()
-                                .wasAt(server)))
+                        nodes.stream()
+                                .filter(node -> Handles.server(node)
+                                        .managedNode()
+                                        .addresses()
+                                        .wasAt(server)))
                 .findFirst()
                 .ifPresentOrElse(
                         node -> pending.ok(

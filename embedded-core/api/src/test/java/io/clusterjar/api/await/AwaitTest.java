@@ -61,8 +61,9 @@ class AwaitTest {
     void shouldKeepPollingWhenTheClientThrows() {
         redis.node(1).crash();
         try (Jedis reader = new Jedis("127.0.0.1", redis.node(1).port())) {
-            assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).until("it answers", () -> reader.ping()
-                            .equals("PONG")))
+            assertThatThrownBy(() -> redis.await()
+                            .atMost(Duration.ofMillis(50))
+                            .until("it answers", () -> reader.ping().equals("PONG")))
                     .isInstanceOf(AwaitTimeoutException.class)
                     .hasMessageContaining("JedisConnectionException")
                     .hasMessageContaining("Timed out after 50ms waiting until it answers")

@@ -90,12 +90,11 @@ class WritesAfterConvergenceTest {
     }
 
     private static RedisDeployment start(Random random, int replicas, int required, long seed) {
-        DeploymentBuilder<?> builder =
-                switch (random.nextInt(3)) {
-                    case 0 -> EmbeddedRedis.builder().replicas(replicas);
-                    case 1 -> EmbeddedSentinel.builder().replicas(replicas);
-                    default -> EmbeddedCluster.builder().masters(3).replicas(replicas);
-                };
+        DeploymentBuilder<?> builder = switch (random.nextInt(3)) {
+            case 0 -> EmbeddedRedis.builder().replicas(replicas);
+            case 1 -> EmbeddedSentinel.builder().replicas(replicas);
+            default -> EmbeddedCluster.builder().masters(3).replicas(replicas);
+        };
         return builder.version(ServerVersion.values()[random.nextInt(ServerVersion.values().length)])
                 .minReplicasToWrite(required)
                 .config("min-replicas-max-lag", random.nextBoolean() ? "10" : Integer.toString(2 + random.nextInt(8)))
@@ -145,23 +144,29 @@ class WritesAfterConvergenceTest {
 
     static Stream<Arguments> lastingCauses() {
         return Stream.of(
-                lasting("node-2 and node-1 are cut off", redis -> redis.network()
-                        .partition(redis.node(0), redis.node(1))),
-                lasting("node-2 and node-1 are cut off", redis -> redis.network()
-                        .link(redis.node(1), redis.node(0))
-                        .oneWay()
-                        .cut(CutMode.BLACKHOLE)),
+                lasting(
+                        "node-2 and node-1 are cut off",
+                        redis -> redis.network().partition(redis.node(0), redis.node(1))),
+                lasting(
+                        "node-2 and node-1 are cut off",
+                        redis -> redis.network()
+                                .link(redis.node(1), redis.node(0))
+                                .oneWay()
+                                .cut(CutMode.BLACKHOLE)),
                 lasting("takes 4m", redis -> redis.network().allLinks().latency(Duration.ofMinutes(2))),
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1).crash()),
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1).pause()),
                 lasting("has 1 of the 2 replicas", redis -> redis.node(1).execute("DEBUG", "PAUSE-CRON", "1")),
-                lasting("has 1 of the 2 replicas", redis -> redis.node(1)
-                        .execute(
-                                "REPLICAOF",
-                                redis.node(2).host(),
-                                "" + redis.node(2).port())),
-                lasting("has 2 of the 3 replicas", redis -> redis.node(0)
-                        .execute("CONFIG", "SET", "min-replicas-to-write", "3")),
+                lasting(
+                        "has 1 of the 2 replicas",
+                        redis -> redis.node(1)
+                                .execute(
+                                        "REPLICAOF",
+                                        redis.node(2).host(),
+                                        "" + redis.node(2).port())),
+                lasting(
+                        "has 2 of the 3 replicas",
+                        redis -> redis.node(0).execute("CONFIG", "SET", "min-replicas-to-write", "3")),
                 lasting("node-1 has paused", redis -> redis.node(0).execute("CLIENT", "PAUSE", "600000", "WRITE")),
                 lasting("MISCONF", redis -> {
                     redis.node(0).execute("CONFIG", "SET", "save", "3600 1");
@@ -211,8 +216,9 @@ class WritesAfterConvergenceTest {
                 cause("latency", redis -> redis.network().allLinks().latency(Duration.ofMillis(2))),
                 cause("a cut between replicas", redis -> redis.network().partition(redis.node(1), redis.node(2))),
                 cause("a replica's full disk", redis -> redis.node(1).disk().full()),
-                cause("a request fault", redis -> redis.when(RequestPattern.command("HGET"))
-                        .answerError(RedisError.LOADING)),
+                cause(
+                        "a request fault",
+                        redis -> redis.when(RequestPattern.command("HGET")).answerError(RedisError.LOADING)),
                 cause(
                         "slow clients",
                         redis -> redis.network().repliesToClients().latency(Duration.ofSeconds(1))));
@@ -252,8 +258,9 @@ class WritesAfterConvergenceTest {
                         .start();
                 Socket client = new Socket(redis.node(0).host(), redis.node(0).port())) {
             client.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
-            redis.await().fastForward().until("the replicas lag", () -> redis.describe()
-                    .contains("NOREPLICAS"));
+            redis.await()
+                    .fastForward()
+                    .until("the replicas lag", () -> redis.describe().contains("NOREPLICAS"));
 
             assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).converged())
                     .hasMessageContaining("script");

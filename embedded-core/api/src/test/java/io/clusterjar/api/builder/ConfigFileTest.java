@@ -49,9 +49,10 @@ class ConfigFileTest {
 
     private static void assertReplicates(RedisDeployment redis) {
         redis.node(0).client().set("k", "v");
-        redis.await().until("the replica has the key", () -> redis.node(1)
-                .execute("DBSIZE")
-                .equals(1L));
+        redis.await()
+                .until(
+                        "the replica has the key",
+                        () -> redis.node(1).execute("DBSIZE").equals(1L));
     }
 
     @Test

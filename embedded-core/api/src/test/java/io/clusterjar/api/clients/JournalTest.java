@@ -175,8 +175,10 @@ class JournalTest {
             }
             Thread waiter = new Thread(() -> blocked.blpop(0, "{cart:42}:queue"));
             waiter.start();
-            cluster.await().until("it waits", () -> ((String) master.execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            cluster.await()
+                    .until(
+                            "it waits",
+                            () -> ((String) master.execute("INFO", "clients")).contains("blocked_clients:1"));
             cluster.clock().advance(Duration.ofSeconds(2));
             jedis.rpush("{cart:42}:queue", "a");
             waiter.join();

@@ -68,8 +68,9 @@ class LocalClientTest {
             assertThat(client.eval("return {KEYS[1], ARGV[1], ARGV[2]}", List.of("k"), "a", "b"))
                     .isEqualTo(List.of("k", "a", "b"));
             assertThatThrownBy(() -> client.execute("INCR", "list"))
-                    .isInstanceOfSatisfying(RedisErrorException.class, error -> assertThat(error.code())
-                            .isEqualTo("WRONGTYPE"));
+                    .isInstanceOfSatisfying(
+                            RedisErrorException.class,
+                            error -> assertThat(error.code()).isEqualTo("WRONGTYPE"));
             assertThatThrownBy(client::execute).isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -105,8 +106,9 @@ class LocalClientTest {
             assertThatThrownBy(() -> reader.get("stock")).hasMessageContaining("NOPERM");
             try (LocalClient unauthorised = cluster.client("ann", "wrong")) {
                 assertThatThrownBy(() -> unauthorised.get("cart:42"))
-                        .isInstanceOfSatisfying(RedisErrorException.class, error -> assertThat(error.code())
-                                .isEqualTo("WRONGPASS"));
+                        .isInstanceOfSatisfying(
+                                RedisErrorException.class,
+                                error -> assertThat(error.code()).isEqualTo("WRONGPASS"));
             }
         }
     }
@@ -131,9 +133,11 @@ class LocalClientTest {
                 LocalClient other = redis.client()) {
             CompletableFuture<Object> popped =
                     CompletableFuture.supplyAsync(() -> client.execute("BLPOP", "queue", "0"));
-            redis.await().until("a client is blocked", () -> String.valueOf(
-                            redis.initialMaster().execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            redis.await()
+                    .until(
+                            "a client is blocked",
+                            () -> String.valueOf(redis.initialMaster().execute("INFO", "clients"))
+                                    .contains("blocked_clients:1"));
             other.execute("RPUSH", "queue", "job");
             assertThat(popped.join()).isEqualTo(List.of("queue", "job"));
         }

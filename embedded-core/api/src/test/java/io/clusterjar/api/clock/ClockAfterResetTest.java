@@ -61,14 +61,19 @@ class ClockAfterResetTest {
                 redis -> {
                     Instant frozenAt = redis.clock().now();
                     redis.clock().freeze();
-                    redis.await().until("the clock is behind", () -> Instant.now()
-                            .isAfter(frozenAt.plusMillis(3 * TOLERANCE_MS)));
+                    redis.await()
+                            .until(
+                                    "the clock is behind",
+                                    () -> Instant.now().isAfter(frozenAt.plusMillis(3 * TOLERANCE_MS)));
                 },
                 redis -> {
                     redis.clock().speed(1000);
-                    redis.await().until("the clock is ahead", () -> redis.clock()
-                            .now()
-                            .isAfter(Instant.now().plusSeconds(5)));
+                    redis.await()
+                            .until(
+                                    "the clock is ahead",
+                                    () -> redis.clock()
+                                            .now()
+                                            .isAfter(Instant.now().plusSeconds(5)));
                 },
                 redis -> redis.node(0).clock().skew(DAY),
                 redis -> {

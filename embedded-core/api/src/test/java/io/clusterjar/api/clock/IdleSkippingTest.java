@@ -312,8 +312,10 @@ class IdleSkippingTest {
                 Socket socket = new Socket(redis.initialMaster().host(), redis.port())) {
             socket.setSoTimeout(30_000);
             socket.getOutputStream().write("BLPOP queue 86400\r\nSET key value EX 86400\r\n".getBytes(US_ASCII));
-            redis.await().until("the client is blocked", () -> info(redis.initialMaster(), "clients")
-                    .contains("blocked_clients:1"));
+            redis.await()
+                    .until(
+                            "the client is blocked",
+                            () -> info(redis.initialMaster(), "clients").contains("blocked_clients:1"));
 
             assertThat(play(redis, Duration.ofHours(36))).isLessThan(TEN_MINUTES);
 
@@ -332,8 +334,10 @@ class IdleSkippingTest {
             replica.node(0).execute("CONFIG", "SET", "repl-timeout", "1000");
             master.clock().unfreeze();
             replica.node(0).execute("REPLICAOF", master.initialMaster().host(), Integer.toString(master.port()));
-            replica.await().until("the link is up", () -> info(replica.node(0), "replication")
-                    .contains("master_link_status:up"));
+            replica.await()
+                    .until(
+                            "the link is up",
+                            () -> info(replica.node(0), "replication").contains("master_link_status:up"));
 
             assertThat(play(replica, duration)).isEqualTo(duration);
             assertThat(play(master, duration)).isEqualTo(duration);

@@ -170,12 +170,14 @@ class LaterReleaseSettingsTest {
         Path server = laterServer(version);
         Path file = file("redis.conf", "backup-sealed-ttl 60\n");
 
-        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(server, () -> EmbeddedCluster.builder()
-                .masters(1)
-                .configFile(file)
-                .config("backupdirname", "my backups")
-                .engine(NodeEngine.PROCESS)
-                .start())) {
+        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(
+                server,
+                () -> EmbeddedCluster.builder()
+                        .masters(1)
+                        .configFile(file)
+                        .config("backupdirname", "my backups")
+                        .engine(NodeEngine.PROCESS)
+                        .start())) {
             cluster.node(0).restart();
 
             assertThat(cluster.overriddenDirectives()).isEmpty();

@@ -44,11 +44,13 @@ class ProcessCrashTest {
     @ParameterizedTest
     @EnumSource(RealServer.class)
     void shouldKnowItsShardsWhenAClusterStartsFromGeneratedFiles(RealServer server) {
-        try (EmbeddedCluster cluster = startWith(server, () -> EmbeddedCluster.builder()
-                .masters(2)
-                .replicas(1)
-                .engine(NodeEngine.PROCESS)
-                .start())) {
+        try (EmbeddedCluster cluster = startWith(
+                server,
+                () -> EmbeddedCluster.builder()
+                        .masters(2)
+                        .replicas(1)
+                        .engine(NodeEngine.PROCESS)
+                        .start())) {
             assertThat(cluster.masterOf("news").execute("SPUBLISH", "news", "hello"))
                     .isEqualTo(0L);
             for (ClusterNode node : cluster.nodes()) {
@@ -59,11 +61,13 @@ class ProcessCrashTest {
 
     @Test
     void shouldShowTheLogWhenAServerCrashes() {
-        try (EmbeddedRedis redis = startWith(RealServer.REDIS_7_2, () -> EmbeddedRedis.builder()
-                .config("enable-debug-command", "yes")
-                .config("crash-memcheck-enabled", "no")
-                .engine(NodeEngine.PROCESS)
-                .start())) {
+        try (EmbeddedRedis redis = startWith(
+                RealServer.REDIS_7_2,
+                () -> EmbeddedRedis.builder()
+                        .config("enable-debug-command", "yes")
+                        .config("crash-memcheck-enabled", "no")
+                        .engine(NodeEngine.PROCESS)
+                        .start())) {
             ClusterNode node = redis.node(0);
             String[] expected = {"exited with code", "BUG REPORT START", "ASSERTION FAILED"};
 

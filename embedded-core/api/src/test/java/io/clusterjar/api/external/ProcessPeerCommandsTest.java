@@ -19,11 +19,13 @@ class ProcessPeerCommandsTest {
     @Tag("slow")
     @Test
     void shouldMoveASlotWhenTheServersWaitForTheirReplicasAndForEachOther() {
-        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(RealServer.VALKEY_9_1, () -> EmbeddedCluster.builder()
-                .masters(2)
-                .replicas(1)
-                .engine(NodeEngine.PROCESS)
-                .start())) {
+        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(
+                RealServer.VALKEY_9_1,
+                () -> EmbeddedCluster.builder()
+                        .masters(2)
+                        .replicas(1)
+                        .engine(NodeEngine.PROCESS)
+                        .start())) {
             ClusterNode source = cluster.masterOf("a");
             ClusterNode target = cluster.masterOf("b");
             String slot = Integer.toString(EmbeddedCluster.slotOf("a"));

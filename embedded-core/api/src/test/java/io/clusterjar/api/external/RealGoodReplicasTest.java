@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RealGoodReplicasTest {
     private static EmbeddedRedis startProcesses() {
-        return ProcessCrashTest.startWith(RealServer.REDIS_7_2, () -> EmbeddedRedis.builder()
-                .replicas(1)
-                .minReplicasToWrite(1)
-                .config("min-replicas-max-lag", "2")
-                .engine(NodeEngine.PROCESS)
-                .start());
+        return ProcessCrashTest.startWith(
+                RealServer.REDIS_7_2,
+                () -> EmbeddedRedis.builder()
+                        .replicas(1)
+                        .minReplicasToWrite(1)
+                        .config("min-replicas-max-lag", "2")
+                        .engine(NodeEngine.PROCESS)
+                        .start());
     }
 
     private static EmbeddedRedis attachTo(ClusterNode master) {
@@ -33,9 +35,11 @@ class RealGoodReplicasTest {
 
     private static Fault pauseAReplicaUntil(String masterInfo, RedisDeployment redis) {
         Fault pause = redis.node(1).pause();
-        redis.await().until("the master reports " + masterInfo, () -> String.valueOf(
-                        redis.node(0).execute("INFO", "replication"))
-                .contains(masterInfo));
+        redis.await()
+                .until(
+                        "the master reports " + masterInfo,
+                        () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
+                                .contains(masterInfo));
         return pause;
     }
 
@@ -91,13 +95,15 @@ class RealGoodReplicasTest {
 
     @Test
     void shouldResetAClusterWhenATestHasLeftARequiredReplicaPaused() {
-        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(RealServer.REDIS_7_2, () -> EmbeddedCluster.builder()
-                .masters(1)
-                .replicas(2)
-                .minReplicasToWrite(2)
-                .config("min-replicas-max-lag", "2")
-                .engine(NodeEngine.PROCESS)
-                .start())) {
+        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(
+                RealServer.REDIS_7_2,
+                () -> EmbeddedCluster.builder()
+                        .masters(1)
+                        .replicas(2)
+                        .minReplicasToWrite(2)
+                        .config("min-replicas-max-lag", "2")
+                        .engine(NodeEngine.PROCESS)
+                        .start())) {
             cluster.node(0).execute("SET", "k", "v");
             pauseAReplicaUntil("min_slaves_good_slaves:1", cluster);
 

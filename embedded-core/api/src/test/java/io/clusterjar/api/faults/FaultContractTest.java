@@ -48,8 +48,9 @@ class FaultContractTest {
     private static Stream<FaultCase> deeds() {
         return Stream.of(
                 new FaultCase("isolate node-1", each -> each.network().isolate(each.node(0))),
-                new FaultCase("isolate node-1 mode=reset planes=bus", each -> each.network()
-                        .isolate(each.node(0), Cut.RESET.on(Plane.BUS))),
+                new FaultCase(
+                        "isolate node-1 mode=reset planes=bus",
+                        each -> each.network().isolate(each.node(0), Cut.RESET.on(Plane.BUS))),
                 new FaultCase("partition node-1 node-2", each -> each.network().partition(each.node(0), each.node(1))),
                 new FaultCase(
                         "latency all rest latency=1ms",
@@ -77,9 +78,10 @@ class FaultContractTest {
                         "drift node-1 rate=1.5", each -> each.node(0).clock().drift(1.5)),
                 new FaultCase("speed factor=20", each -> each.clock().speed(20)),
                 new FaultCase("freeze", each -> each.clock().freeze()),
-                new FaultCase("request node-1 commands=GET key=k error=LOADING", each -> each.when(
-                                RequestPattern.command("GET").key("k").on(each.node(0)))
-                        .answerError(RedisError.LOADING)),
+                new FaultCase(
+                        "request node-1 commands=GET key=k error=LOADING",
+                        each -> each.when(RequestPattern.command("GET").key("k").on(each.node(0)))
+                                .answerError(RedisError.LOADING)),
                 new FaultCase(
                         "request all access=writes nth=2 crash=before-reply",
                         each -> each.when(RequestPattern.writes().nth(2)).crashNode(Moment.BEFORE_REPLY)));

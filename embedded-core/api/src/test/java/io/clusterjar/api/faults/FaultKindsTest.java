@@ -87,18 +87,22 @@ class FaultKindsTest {
 
     private static List<Case> networkCases() {
         return List.of(
-                new Case("partition node-1 node-2,node-3 mode=reset oneWay=true planes=bus", it -> it.network()
-                        .partition(
-                                List.of(it.node(0)),
-                                List.of(it.node(1), it.node(2)),
-                                Cut.RESET.on(Plane.BUS).oneWay())),
+                new Case(
+                        "partition node-1 node-2,node-3 mode=reset oneWay=true planes=bus",
+                        it -> it.network()
+                                .partition(
+                                        List.of(it.node(0)),
+                                        List.of(it.node(1), it.node(2)),
+                                        Cut.RESET.on(Plane.BUS).oneWay())),
                 new Case("isolate node-1,client(app)", it -> it.network().isolate(it.node(0), it.clientView("app"))),
                 new Case(
                         "cut node-1 rest mode=hold share=1",
                         it -> it.network().linksOf(it.node(0)).cut(CutMode.HOLD)),
-                new Case("latency node-1 node-4 latency=0.25ms jitter=1.5s", it -> it.network()
-                        .link(it.node(0), it.node(3))
-                        .latency(Duration.ofNanos(250_000), ofMillis(1500))),
+                new Case(
+                        "latency node-1 node-4 latency=0.25ms jitter=1.5s",
+                        it -> it.network()
+                                .link(it.node(0), it.node(3))
+                                .latency(Duration.ofNanos(250_000), ofMillis(1500))),
                 new Case(
                         "loss all rest probability=0.3 share=0.5",
                         it -> it.network().allLinks().share(0.5).loss(0.3)),
@@ -117,15 +121,19 @@ class FaultKindsTest {
                 new Case(
                         "drop-idle node-1 rest timeout=10ms",
                         it -> it.network().linksOf(it.node(0)).dropIdle(ofMillis(10))),
-                new Case("hold-messages node-1 node-2", it -> it.network()
-                        .messages()
-                        .from(it.node(0))
-                        .to(it.node(1))
-                        .hold()),
-                new Case("drop-messages all node-2 types=ping", it -> it.network()
-                        .messages(BusMessageType.PING)
-                        .to(it.node(1))
-                        .drop()),
+                new Case(
+                        "hold-messages node-1 node-2",
+                        it -> it.network()
+                                .messages()
+                                .from(it.node(0))
+                                .to(it.node(1))
+                                .hold()),
+                new Case(
+                        "drop-messages all node-2 types=ping",
+                        it -> it.network()
+                                .messages(BusMessageType.PING)
+                                .to(it.node(1))
+                                .drop()),
                 new Case(
                         "duplicate-messages all all",
                         it -> it.network().messages().duplicate()),
@@ -134,30 +142,44 @@ class FaultKindsTest {
 
     private static List<Case> requestCases() {
         return List.of(
-                new Case("request node-1 commands=GET,SET key=* first=2 error=LOADING", it -> it.when(
-                                command("SET", "GET").key("*").on(it.node(0)).first(2))
-                        .answerError(RedisError.LOADING)),
-                new Case("request all access=writes error=\"ERR a; \\\"b\\\", c\"", it -> it.when(writes())
-                        .answerError("ERR a; \"b\", c")),
-                new Case("request all argument=k1 client=app delay=300ms", it -> it.when(
-                                anyRequest().with("k1").from(it.clientView("app")))
-                        .delay(ofMillis(300))),
-                new Case("request all access=reads nth=2 drop=within-reply", it -> it.when(reads().nth(2))
-                        .dropConnection(Moment.WITHIN_REPLY)),
-                new Case("request all access=reads first=3 moved=node-2", it -> it.when(reads().first(3))
-                        .answerMoved(it.node(1))),
-                new Case("request all access=reads nth=1 ask=node-2", it -> it.when(reads().nth(1))
-                        .answerAsk(it.node(1))),
-                new Case("request all access=reads reply=ok", it -> it.when(reads())
-                        .answerOk()),
-                new Case("request all access=writes reply=nil", it -> it.when(writes())
-                        .answer(null)),
-                new Case("request all access=reads string=\"a\\nb\"", it -> it.when(reads())
-                        .answer("a\nb")),
-                new Case("request all access=reads integer=-7", it -> it.when(reads())
-                        .answer(-7)),
-                new Case("request all access=reads array=a,\"\",\"b,c\"", it -> it.when(reads())
-                        .answer(List.of("a", "", "b,c"))));
+                new Case(
+                        "request node-1 commands=GET,SET key=* first=2 error=LOADING",
+                        it -> it.when(command("SET", "GET")
+                                        .key("*")
+                                        .on(it.node(0))
+                                        .first(2))
+                                .answerError(RedisError.LOADING)),
+                new Case(
+                        "request all access=writes error=\"ERR a; \\\"b\\\", c\"",
+                        it -> it.when(writes()).answerError("ERR a; \"b\", c")),
+                new Case(
+                        "request all argument=k1 client=app delay=300ms",
+                        it -> it.when(anyRequest().with("k1").from(it.clientView("app")))
+                                .delay(ofMillis(300))),
+                new Case(
+                        "request all access=reads nth=2 drop=within-reply",
+                        it -> it.when(reads().nth(2)).dropConnection(Moment.WITHIN_REPLY)),
+                new Case(
+                        "request all access=reads first=3 moved=node-2",
+                        it -> it.when(reads().first(3)).answerMoved(it.node(1))),
+                new Case(
+                        "request all access=reads nth=1 ask=node-2",
+                        it -> it.when(reads().nth(1)).answerAsk(it.node(1))),
+                new Case(
+                        "request all access=reads reply=ok",
+                        it -> it.when(reads()).answerOk()),
+                new Case(
+                        "request all access=writes reply=nil",
+                        it -> it.when(writes()).answer(null)),
+                new Case(
+                        "request all access=reads string=\"a\\nb\"",
+                        it -> it.when(reads()).answer("a\nb")),
+                new Case(
+                        "request all access=reads integer=-7",
+                        it -> it.when(reads()).answer(-7)),
+                new Case(
+                        "request all access=reads array=a,\"\",\"b,c\"",
+                        it -> it.when(reads()).answer(List.of("a", "", "b,c"))));
     }
 
     private static List<Case> nodeCases() {
@@ -175,8 +197,10 @@ class FaultKindsTest {
                 new Case("address node-4 successor=node-5", it -> it.node(3).restartAtNewAddress(it.node(4))),
                 new Case("loading node-4", it -> it.node(3).holdLoading(LoadCause.RESTART)),
                 built("ring node-1,node-2,node-3,node-4", Kind.RING, Map.of("a", "node-1,node-2,node-3,node-4")),
-                new Case("bridge node-1 node-2", "partition node-1 node-2", it -> it.network()
-                        .partition(it.node(0), it.node(1))),
+                new Case(
+                        "bridge node-1 node-2",
+                        "partition node-1 node-2",
+                        it -> it.network().partition(it.node(0), it.node(1))),
                 built("failover node-4 mode=force", Kind.FAILOVER, Map.of("node", "node-4", "mode", "force")),
                 built(
                         "config node-1 name=min-replicas-to-write value=3",

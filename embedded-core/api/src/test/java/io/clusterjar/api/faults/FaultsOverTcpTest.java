@@ -363,8 +363,9 @@ class FaultsOverTcpTest {
                 Set.of(new HostAndPort(cluster.node(0).host(), cluster.node(0).port())));
         ClusterNode orphan = cluster.node(0);
         cluster.replicasOf(orphan).forEach(ClusterNode::crash);
-        cluster.await().fastForward().until("a replica moved", () -> !cluster.replicasOf(orphan)
-                .isEmpty());
+        cluster.await()
+                .fastForward()
+                .until("a replica moved", () -> !cluster.replicasOf(orphan).isEmpty());
         ClusterNode moved = cluster.replicasOf(orphan).get(0);
         cluster.await().fastForward().node(moved).isReplicaOf(orphan);
         cluster.await().fastForward().converged();

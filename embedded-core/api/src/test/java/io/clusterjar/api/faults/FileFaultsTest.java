@@ -141,8 +141,9 @@ class FileFaultsTest {
             }
             recorded.healAll();
 
-            assertThat(recorded.lostWrites()).hasSize(lost).anyMatch(write -> write.args()
-                    .contains("new"));
+            assertThat(recorded.lostWrites())
+                    .hasSize(lost)
+                    .anyMatch(write -> write.args().contains("new"));
         }
     }
 

@@ -365,8 +365,10 @@ abstract class RequestFaultsTest {
 
     @Test
     void shouldLoseAnAcknowledgedWriteWhenTheTestCutsItsReplication() {
-        cluster.when(command("SET").key(KEY)).run(BEFORE_REPLICATION, () -> cluster.network()
-                .partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION)));
+        cluster.when(command("SET").key(KEY))
+                .run(
+                        BEFORE_REPLICATION,
+                        () -> cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION)));
 
         assertThat(client.call("SET", KEY, "book")).isEqualTo(OK);
 

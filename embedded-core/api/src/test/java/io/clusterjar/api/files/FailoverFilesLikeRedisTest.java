@@ -133,9 +133,11 @@ class FailoverFilesLikeRedisTest {
                     return failover.run();
                 }
             });
-            tests.add(dynamicTest(row.name(), () -> assertThat(failedStep.get())
-                    .as("the failed step of %s", row.name())
-                    .isEqualTo(Optional.ofNullable(row.failure()).map(Failure::step))));
+            tests.add(dynamicTest(
+                    row.name(),
+                    () -> assertThat(failedStep.get())
+                            .as("the failed step of %s", row.name())
+                            .isEqualTo(Optional.ofNullable(row.failure()).map(Failure::step))));
         }
         return tests.stream();
     }
@@ -188,8 +190,9 @@ class FailoverFilesLikeRedisTest {
 
     /** Compares the data, because a replica that falls back to {@code SYNC} has no offset. */
     private static void awaitValue(RedisDeployment redis, ClusterNode replica, String value) {
-        redis.await().fastForward().untilAsserted(() -> assertThat(replica.execute("GET", "cart"))
-                .isEqualTo(value));
+        redis.await()
+                .fastForward()
+                .untilAsserted(() -> assertThat(replica.execute("GET", "cart")).isEqualTo(value));
     }
 
     private static void assertRefused(FileSet row, DeploymentBuilder<?> builder) {

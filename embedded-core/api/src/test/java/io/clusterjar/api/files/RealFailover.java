@@ -160,8 +160,9 @@ final class RealFailover implements AutoCloseable {
         for (ServerProcess sentinel : sentinels) {
             Poll.until("the timeout is raised", () -> isOk(sentinel, request));
         }
-        Poll.until("no failover is in progress", () -> sentinels.stream()
-                .allMatch(it -> view(it).contains(" flags master ")));
+        Poll.until(
+                "no failover is in progress",
+                () -> sentinels.stream().allMatch(it -> view(it).contains(" flags master ")));
     }
 
     private boolean haveDiscoveredEachOther() {
@@ -172,8 +173,9 @@ final class RealFailover implements AutoCloseable {
 
     private boolean isPromoted() {
         return replica().call("ROLE").startsWith("master")
-                && sentinels.stream().allMatch(it -> it.call("SENTINEL GET-MASTER-ADDR-BY-NAME " + MASTER_NAME)
-                        .equals(it.addressOf(replica())));
+                && sentinels.stream()
+                        .allMatch(it -> it.call("SENTINEL GET-MASTER-ADDR-BY-NAME " + MASTER_NAME)
+                                .equals(it.addressOf(replica())));
     }
 
     private static String view(ServerProcess sentinel) {

@@ -48,7 +48,8 @@ class AnnouncedHostTest {
         }
         return AnnouncedHostScenarios.all(scratch).keySet().stream()
                 .map(name -> DynamicTest.dynamicTest(
-                        name, () -> assertThat(Files.readString(AnnouncedHostScenarios.failureFile(scratch, name)))
+                        name,
+                        () -> assertThat(Files.readString(AnnouncedHostScenarios.failureFile(scratch, name)))
                                 .as(name)
                                 .isEmpty()));
     }

@@ -179,8 +179,10 @@ class BlockedReadAfterResetTest {
     }
 
     private static void awaitBlocked(RedisDeployment redis, ClusterNode node, int clients) {
-        redis.await().until("the read blocks", () -> String.valueOf(node.execute("INFO", "clients"))
-                .contains("blocked_clients:" + clients));
+        redis.await()
+                .until(
+                        "the read blocks",
+                        () -> String.valueOf(node.execute("INFO", "clients")).contains("blocked_clients:" + clients));
     }
 
     private static void send(RespClient client, String command) {

@@ -36,8 +36,9 @@ class DiskErrorSweepTest {
     }
 
     static Stream<Arguments> cases() {
-        return Stream.of(Task.values()).flatMap(task -> Stream.of("always", "everysec")
-                .flatMap(fsync -> Stream.of(1, Integer.MAX_VALUE).map(it -> Arguments.of(task, fsync, it))));
+        return Stream.of(Task.values())
+                .flatMap(task -> Stream.of("always", "everysec")
+                        .flatMap(fsync -> Stream.of(1, Integer.MAX_VALUE).map(it -> Arguments.of(task, fsync, it))));
     }
 
     @ParameterizedTest(name = "{0}, appendfsync {1}, {2} errors")

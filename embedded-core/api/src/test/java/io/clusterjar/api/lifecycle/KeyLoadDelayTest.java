@@ -69,8 +69,10 @@ class KeyLoadDelayTest {
             ClusterNode replica = redis.node(1);
 
             replica.restartWithoutData();
-            redis.await().until("loading", () -> String.valueOf(replica.execute("INFO"))
-                    .contains("\nloading:1"));
+            redis.await()
+                    .until(
+                            "loading",
+                            () -> String.valueOf(replica.execute("INFO")).contains("\nloading:1"));
 
             assertLoadsForTenSeconds(replica);
             redis.await().converged();

@@ -77,8 +77,10 @@ class ResetAfterDisruptionTest {
                     source.execute("CLUSTER", "SETSLOT", "1", "MIGRATING", target.id());
                 }),
                 disruption("unowned slots", cluster -> cluster.node(0).execute("CLUSTER", "DELSLOTSRANGE", "0", "100")),
-                disruption("forgotten nodes", cluster -> cluster.node(0)
-                        .execute("CLUSTER", "FORGET", cluster.node(2).id())),
+                disruption(
+                        "forgotten nodes",
+                        cluster -> cluster.node(0)
+                                .execute("CLUSTER", "FORGET", cluster.node(2).id())),
                 disruption("CLUSTER RESET HARD", cluster -> {
                     cluster.node(2).execute("FLUSHALL");
                     cluster.node(2).execute("CLUSTER", "RESET", "HARD");
@@ -102,8 +104,9 @@ class ResetAfterDisruptionTest {
                     cluster.node(0).execute("DEBUG", "SLEEP", "1000");
                     cluster.node(5).execute("DEBUG", "SLEEP", "1000");
                 }),
-                disruption("paused clients", cluster -> cluster.nodes()
-                        .forEach(node -> node.execute("CLIENT", "PAUSE", "100000", "WRITE"))),
+                disruption(
+                        "paused clients",
+                        cluster -> cluster.nodes().forEach(node -> node.execute("CLIENT", "PAUSE", "100000", "WRITE"))),
                 disruption("writers that wait for a fail-over by hand", cluster -> {
                     ClusterNode master = cluster.node(0);
                     ClusterNode replica = cluster.replicasOf(master).get(0);
@@ -112,30 +115,38 @@ class ResetAfterDisruptionTest {
                     replica.execute("CLUSTER", "FAILOVER");
                     cluster.await().until("writers wait", () -> isPaused(master));
                 }),
-                disruption("changed parameters", cluster -> cluster.nodes()
-                        .forEach(node -> node.execute(
-                                "CONFIG",
-                                "SET",
-                                "cluster-node-timeout",
-                                "500",
-                                "min-replicas-to-write",
-                                "2",
-                                "maxclients",
-                                "50"))),
-                disruption("a password", cluster -> cluster.nodes()
-                        .forEach(node ->
-                                node.execute("CONFIG", "SET", "requirepass", "secret", "masterauth", "secret"))),
-                disruption("other users", cluster -> cluster.nodes().forEach(node -> {
-                    node.execute("ACL", "SETUSER", "alice", "on", "nopass", "+@all");
-                    node.execute("ACL", "SETUSER", "default", "resetpass", "-@write", "resetkeys");
-                })),
-                disruption("keys of every kind", cluster -> cluster.masters().forEach(node -> {
-                    String tag = "{" + keyOf(node) + "}";
-                    node.execute("SET", tag, "v", "PX", "100000");
-                    node.execute("RPUSH", tag + "l", "a", "b");
-                    node.execute("HSET", tag + "h", "f", "v");
-                    node.execute("ZADD", tag + "z", "1", "m");
-                })));
+                disruption(
+                        "changed parameters",
+                        cluster -> cluster.nodes()
+                                .forEach(node -> node.execute(
+                                        "CONFIG",
+                                        "SET",
+                                        "cluster-node-timeout",
+                                        "500",
+                                        "min-replicas-to-write",
+                                        "2",
+                                        "maxclients",
+                                        "50"))),
+                disruption(
+                        "a password",
+                        cluster -> cluster.nodes()
+                                .forEach(node -> node.execute(
+                                        "CONFIG", "SET", "requirepass", "secret", "masterauth", "secret"))),
+                disruption(
+                        "other users",
+                        cluster -> cluster.nodes().forEach(node -> {
+                            node.execute("ACL", "SETUSER", "alice", "on", "nopass", "+@all");
+                            node.execute("ACL", "SETUSER", "default", "resetpass", "-@write", "resetkeys");
+                        })),
+                disruption(
+                        "keys of every kind",
+                        cluster -> cluster.masters().forEach(node -> {
+                            String tag = "{" + keyOf(node) + "}";
+                            node.execute("SET", tag, "v", "PX", "100000");
+                            node.execute("RPUSH", tag + "l", "a", "b");
+                            node.execute("HSET", tag + "h", "f", "v");
+                            node.execute("ZADD", tag + "z", "1", "m");
+                        })));
     }
 
     private static Arguments disruption(String name, Consumer<EmbeddedCluster> action) {
@@ -204,8 +215,11 @@ class ResetAfterDisruptionTest {
         master.execute("CLIENT", "PAUSE", "100000", "WRITE");
         try (Socket writer = new Socket(master.host(), master.port())) {
             writer.getOutputStream().write(("SET " + key + " old\r\n").getBytes(StandardCharsets.US_ASCII));
-            cluster.await().until("it waits", () -> String.valueOf(master.execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            cluster.await()
+                    .until(
+                            "it waits",
+                            () -> String.valueOf(master.execute("INFO", "clients"))
+                                    .contains("blocked_clients:1"));
 
             cluster.reset();
 

@@ -150,9 +150,9 @@ class ResetTest {
 
     @Test
     void shouldDiscardRequestsHeldByAFault() throws IOException {
-        List<Consumer<EmbeddedRedis>> faults =
-                List.of(redis -> redis.network().isolate(redis.initialMaster()), redis -> redis.initialMaster()
-                        .pause());
+        List<Consumer<EmbeddedRedis>> faults = List.of(
+                redis -> redis.network().isolate(redis.initialMaster()),
+                redis -> redis.initialMaster().pause());
         try (var redis = EmbeddedRedis.builder().start()) {
             for (Consumer<EmbeddedRedis> fault : faults) {
                 try (RespClient gone = client(redis.port())) {
@@ -276,8 +276,10 @@ class ResetTest {
         reader.send(Stream.of("XREAD", "BLOCK", "0", "STREAMS", "news", "$")
                 .map(Bytes::latin1)
                 .toArray(byte[][]::new));
-        redis.await().until("it waits", () -> String.valueOf(node.execute("INFO", "clients"))
-                .contains("blocked_clients:1"));
+        redis.await()
+                .until(
+                        "it waits",
+                        () -> String.valueOf(node.execute("INFO", "clients")).contains("blocked_clients:1"));
     }
 
     private static RespClient client(int port) throws IOException {

@@ -49,20 +49,24 @@ class StartAndCloseTest {
                 bad("port=0 is not within 1 to 65535", builder -> builder.port(0)),
                 bad("port=70000 is not within 1 to 65535", builder -> builder.port(70_000)),
                 bad("contains a duplicate port", builder -> builder.ports(7000, 7001, 7000)),
-                bad("has 2 ports for 3 nodes", builder -> builder.ports(7000, 7001)
-                        .start()),
+                bad(
+                        "has 2 ports for 3 nodes",
+                        builder -> builder.ports(7000, 7001).start()),
                 bad("is too high for 3 nodes", builder -> builder.port(65_534).start()),
                 bad("eventLoops=0 is not within 1 to 64", builder -> builder.eventLoops(0)),
                 bad("appendonly", builder -> builder.config("apendonly", "yes")),
                 bad("appendfsync=often", builder -> builder.config("appendfsync", "often")),
                 bad("use port(..)", builder -> builder.config("port", "7000")),
                 bad("use EmbeddedCluster", builder -> builder.config("Cluster-Enabled", "no")),
-                bad("use password(..)", builder -> builder.config("requirepass", "x")
-                        .config("masteruser", "replicator")
-                        .start()),
+                bad(
+                        "use password(..)",
+                        builder -> builder.config("requirepass", "x")
+                                .config("masteruser", "replicator")
+                                .start()),
                 bad("port=60000 is too high", builder -> builder.port(60000).start()),
-                bad("cluster-port=17000 cannot be shared by 3 nodes", builder -> builder.config("cluster-port", "17000")
-                        .start()),
+                bad(
+                        "cluster-port=17000 cannot be shared by 3 nodes",
+                        builder -> builder.config("cluster-port", "17000").start()),
                 bad("cluster-node-timeout", builder -> builder.config("cluster-node-timeuot", "100")),
                 bad("maxmemory", builder -> builder.config("maxmemory", "plenty")),
                 bad(

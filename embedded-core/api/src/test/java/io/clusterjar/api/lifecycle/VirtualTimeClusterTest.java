@@ -47,8 +47,11 @@ class VirtualTimeClusterTest {
             cluster.node(3).execute("CLUSTER", "FAILOVER");
             cluster.clock().advance(Duration.ofSeconds(3));
             cluster.node("node-2").crash();
-            cluster.await().until("node-1 suspects node-2", () -> cluster.recentEvents().stream()
-                    .anyMatch(line -> line.endsWith("node-1: suspects node-2")));
+            cluster.await()
+                    .until(
+                            "node-1 suspects node-2",
+                            () -> cluster.recentEvents().stream()
+                                    .anyMatch(line -> line.endsWith("node-1: suspects node-2")));
             String suspected = cluster.describe();
             cluster.clock().advance(Duration.ofSeconds(30));
 

@@ -51,8 +51,10 @@ class AtomicMigrationTest {
     }
 
     static Stream<Arguments> disruptions() {
-        return versions().stream().flatMap(version -> Stream.of(AtomicReshardStep.values())
-                .flatMap(step -> Stream.of(Disruption.values()).map(each -> Arguments.of(version, step, each))));
+        return versions().stream()
+                .flatMap(version -> Stream.of(AtomicReshardStep.values())
+                        .flatMap(
+                                step -> Stream.of(Disruption.values()).map(each -> Arguments.of(version, step, each))));
     }
 
     private static EmbeddedClusterBuilder builder(ServerVersion version) {
@@ -84,11 +86,12 @@ class AtomicMigrationTest {
 
     /** Returns the number of keys that a node stores, including hidden ones. */
     private static int stored(ClusterNode node) {
-        return node.deployment().queryAtomically(() -> Handles.server(node)
-                .managedNode()
-                .redisNode()
-                .inspector()
-                .countKeysInSlot(SLOT));
+        return node.deployment()
+                .queryAtomically(() -> Handles.server(node)
+                        .managedNode()
+                        .redisNode()
+                        .inspector()
+                        .countKeysInSlot(SLOT));
     }
 
     private void awaitKeysOnlyInShardOf(ClusterNode master, int count) {

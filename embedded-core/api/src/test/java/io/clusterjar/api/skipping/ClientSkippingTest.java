@@ -69,8 +69,9 @@ class ClientSkippingTest {
                 Duration start = deployment.timeline().now();
                 long cursor = deployment.timeline().cursor();
                 try (Socket client = send(master, "BLPOP nothing 120", command)) {
-                    deployment.await().until("the client blocks", () -> info(master)
-                            .contains("blocked_clients:1"));
+                    deployment
+                            .await()
+                            .until("the client blocks", () -> info(master).contains("blocked_clients:1"));
 
                     deployment.clock().advance(ofMinutes(7));
 

@@ -161,9 +161,11 @@ class TlsTest {
     }
 
     private void awaitNoClients() {
-        redis.await().until("nobody is connected", () -> String.valueOf(
-                        redis.initialMaster().execute("INFO", "clients"))
-                .contains("connected_clients:0\r\n"));
+        redis.await()
+                .until(
+                        "nobody is connected",
+                        () -> String.valueOf(redis.initialMaster().execute("INFO", "clients"))
+                                .contains("connected_clients:0\r\n"));
     }
 
     @Test

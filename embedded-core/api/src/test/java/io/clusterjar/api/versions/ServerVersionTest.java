@@ -106,8 +106,11 @@ class ServerVersionTest {
             assertThat(EmbeddedCluster.builder().version(REDIS_7_2).spec().version())
                     .isEqualTo(REDIS_7_2);
         });
-        withProperty(ServerVersion.PROPERTY, "8", () -> assertThatThrownBy(EmbeddedCluster.builder()::spec)
-                .hasMessageStartingWith("clusterjar.version=8 is not one of [redis-7.2, "));
+        withProperty(
+                ServerVersion.PROPERTY,
+                "8",
+                () -> assertThatThrownBy(EmbeddedCluster.builder()::spec)
+                        .hasMessageStartingWith("clusterjar.version=8 is not one of [redis-7.2, "));
     }
 
     @Test

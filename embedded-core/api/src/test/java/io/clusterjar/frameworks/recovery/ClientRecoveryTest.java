@@ -87,9 +87,10 @@ class ClientRecoveryTest {
                 recovery.cleanUp(resets ? cluster::reset : () -> DataCleanup.healAndFlush(cluster));
 
                 cluster.nodes().forEach(node -> node.execute("PUBLISH", "news", "sale"));
-                cluster.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(
-                                (String) lost.execute("CLUSTER", "INFO"))
-                        .contains("cluster_stats_messages_publish_received:5"));
+                cluster.await()
+                        .atMost(Duration.ofSeconds(10))
+                        .untilAsserted(() -> assertThat((String) lost.execute("CLUSTER", "INFO"))
+                                .contains("cluster_stats_messages_publish_received:5"));
             }
         }
     }
@@ -106,9 +107,10 @@ class ClientRecoveryTest {
             recovery.cleanUp(cluster::healAll);
 
             cluster.node(1).execute("PUBLISH", "news", "sale");
-            cluster.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(
-                            (String) lost.execute("CLUSTER", "INFO"))
-                    .contains("cluster_stats_messages_publish_received:1"));
+            cluster.await()
+                    .atMost(Duration.ofSeconds(10))
+                    .untilAsserted(() -> assertThat((String) lost.execute("CLUSTER", "INFO"))
+                            .contains("cluster_stats_messages_publish_received:1"));
         }
     }
 

@@ -43,14 +43,13 @@ class RouteTest {
     private static String run(Route<Integer> route, String events) {
         List<String> steps = new ArrayList<>();
         for (String event : events.split(", ", -1)) {
-            Route.Step step =
-                    switch (event) {
-                        case "down" -> route.onUnreachable();
-                        case "OK" -> route.onReply(new Reply(new RespValue.Status("OK")));
-                        default ->
-                            route.onReply(new Reply(
-                                    new RespValue.ErrorReply(event.replaceFirst(" (\\d)$", " " + SLOT + " h:$1"))));
-                    };
+            Route.Step step = switch (event) {
+                case "down" -> route.onUnreachable();
+                case "OK" -> route.onReply(new Reply(new RespValue.Status("OK")));
+                default ->
+                    route.onReply(
+                            new Reply(new RespValue.ErrorReply(event.replaceFirst(" (\\d)$", " " + SLOT + " h:$1"))));
+            };
             assertThat(route.step()).isEqualTo(step);
             steps.add(step + (route.isAsking() ? " asking " : " ") + route.node());
         }

@@ -37,13 +37,12 @@ class ExplicitParametersTest {
     Path directory;
 
     private static DeploymentBuilder<?> builder(String topology) {
-        DeploymentBuilder<?> builder =
-                switch (topology) {
-                    case "cluster" -> EmbeddedCluster.builder().masters(1).replicas(1);
-                    case "standalone" -> EmbeddedRedis.builder();
-                    case "replicated" -> EmbeddedRedis.builder().replicas(1);
-                    default -> EmbeddedSentinel.builder().sentinels(1);
-                };
+        DeploymentBuilder<?> builder = switch (topology) {
+            case "cluster" -> EmbeddedCluster.builder().masters(1).replicas(1);
+            case "standalone" -> EmbeddedRedis.builder();
+            case "replicated" -> EmbeddedRedis.builder().replicas(1);
+            default -> EmbeddedSentinel.builder().sentinels(1);
+        };
         return builder.tls().password("secret");
     }
 

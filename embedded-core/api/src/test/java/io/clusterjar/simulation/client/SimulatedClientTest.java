@@ -72,8 +72,9 @@ class SimulatedClientTest {
         assertThat(client.eval("return redis.REDIS_VERSION", List.of())).isEqualTo("7.2.8");
         String endless = "while true do redis.call('RPUSH', KEYS[1], 'x') end";
         assertThatThrownBy(() -> client.eval(endless, List.of("list")))
-                .isInstanceOfSatisfying(RedisErrorException.class, error -> assertThat(error.code())
-                        .isEqualTo("OOM"));
+                .isInstanceOfSatisfying(
+                        RedisErrorException.class,
+                        error -> assertThat(error.code()).isEqualTo("OOM"));
     }
 
     @Test

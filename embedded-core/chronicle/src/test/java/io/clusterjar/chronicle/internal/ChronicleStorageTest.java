@@ -257,8 +257,10 @@ class ChronicleStorageTest {
                             master.initialMaster().host(),
                             Integer.toString(master.initialMaster().port()));
             redis.await()
-                    .until("it is in sync", () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
-                            .contains("master_link_status:up"));
+                    .until(
+                            "it is in sync",
+                            () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
+                                    .contains("master_link_status:up"));
             // A full resync restarts the AOF, which cannot record an offset until its new base is written.
             redis.await().until("the AOF is rewritten", () -> {
                 String persistence = String.valueOf(redis.node(0).execute("INFO", "persistence"));
@@ -268,8 +270,11 @@ class ChronicleStorageTest {
             master.client().execute("INCR", "n");
             String info = String.valueOf(master.client().execute("INFO", "replication"));
             String offset = info.replaceAll("(?s).*(master_repl_offset:\\d+).*", "$1");
-            redis.await().until("it has all", () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
-                    .contains(offset));
+            redis.await()
+                    .until(
+                            "it has all",
+                            () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
+                                    .contains(offset));
             assertThat(redis.node(0).execute("GET", "n"))
                     .isEqualTo(master.client().execute("GET", "n"));
         }

@@ -44,12 +44,11 @@ class KilledTest {
 
     /** Starts the workload, kills it at a random moment, and returns the last acknowledged entry. */
     private long writeUntilKilled(int round, long before, String digest) throws IOException, InterruptedException {
-        String killPoint =
-                switch (random.nextInt(4)) {
-                    case 0 -> DurabilityWorkload.OPENS;
-                    case 1 -> DurabilityWorkload.CHECKPOINT;
-                    default -> Long.toString(before + random.nextInt(1, 400));
-                };
+        String killPoint = switch (random.nextInt(4)) {
+            case 0 -> DurabilityWorkload.OPENS;
+            case 1 -> DurabilityWorkload.CHECKPOINT;
+            default -> Long.toString(before + random.nextInt(1, 400));
+        };
         Process process = JavaProcess.of(flags, DurabilityWorkload.class, directory.toString(), digest)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -63,8 +63,10 @@ enum Check {
                     .append(lost.size())
                     .append(lost.size() == 1 ? " acknowledged write lost" : " acknowledged writes lost")
                     .append(lost.size() > MAX_WRITES_SHOWN ? ", starting with:" : ":");
-            lost.stream().limit(MAX_WRITES_SHOWN).forEach(write -> text.append("\n  ")
-                    .append(write.toString().replaceAll("\n +", "\n    ")));
+            lost.stream()
+                    .limit(MAX_WRITES_SHOWN)
+                    .forEach(
+                            write -> text.append("\n  ").append(write.toString().replaceAll("\n +", "\n    ")));
             throw new InvariantViolation(toString(), text.toString());
         }
         if (!lost.isComplete()) {

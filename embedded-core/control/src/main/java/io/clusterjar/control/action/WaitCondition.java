@@ -47,14 +47,13 @@ public enum WaitCondition {
 
     /** Returns the request fields that apply. */
     public List<String> fields() {
-        Stream<String> own =
-                switch (subject) {
-                    case DEPLOYMENT -> Stream.of();
-                    case SHARD -> Stream.of("key", "slot", "masterName");
-                    case SHARD_AND_NODE -> Stream.of("node", "key", "slot", "masterName");
-                    case NODE -> Stream.of("node");
-                    case TWO_NODES -> Stream.of("node", "other");
-                };
+        Stream<String> own = switch (subject) {
+            case DEPLOYMENT -> Stream.of();
+            case SHARD -> Stream.of("key", "slot", "masterName");
+            case SHARD_AND_NODE -> Stream.of("node", "key", "slot", "masterName");
+            case NODE -> Stream.of("node");
+            case TWO_NODES -> Stream.of("node", "other");
+        };
         return Stream.concat(own, Stream.of("timeout", "fastForward")).toList();
     }
 

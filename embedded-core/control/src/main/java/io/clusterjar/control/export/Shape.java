@@ -83,12 +83,11 @@ record Shape(
         if (control != null) {
             calls.add(Code.of(".stableEndpoints($)", control.options().lag()));
         }
-        long detectionMs =
-                switch (topology.kind()) {
-                    case CLUSTER -> number(config, "cluster-node-timeout", DEFAULT_DETECTION_MS);
-                    case SENTINEL -> addSentinels(topology, calls, notes);
-                    case STANDALONE -> control == null ? DEFAULT_DETECTION_MS : addFailover(control.options(), calls);
-                };
+        long detectionMs = switch (topology.kind()) {
+            case CLUSTER -> number(config, "cluster-node-timeout", DEFAULT_DETECTION_MS);
+            case SENTINEL -> addSentinels(topology, calls, notes);
+            case STANDALONE -> control == null ? DEFAULT_DETECTION_MS : addFailover(control.options(), calls);
+        };
         if (number(config, "min-replicas-to-write", 0) > 0) {
             detectionMs = Math.min(detectionMs, number(config, "min-replicas-max-lag", 0) * 1000);
         }

@@ -121,8 +121,9 @@ final class StartState {
                 .toList();
         return Stream.concat(
                         replicas.stream().filter(Snapshot.Node::master),
-                        replicas.stream().filter(node -> !node.running()).filter(node -> nodes.stream()
-                                .anyMatch(other -> other.follows() == node.node())))
+                        replicas.stream()
+                                .filter(node -> !node.running())
+                                .filter(node -> nodes.stream().anyMatch(other -> other.follows() == node.node())))
                 .findFirst();
     }
 
@@ -141,8 +142,9 @@ final class StartState {
                 .filter(node -> node.node() != old.node() && node.node() != winner.node())
                 .filter(node -> shardOf(node.node()) == shardOf(old.node()))
                 .filter(node -> node.running()
-                        || earlier.stream().noneMatch(outage -> outage.names()
-                                .contains(node.node().name())))
+                        || earlier.stream()
+                                .noneMatch(outage ->
+                                        outage.names().contains(node.node().name())))
                 .map(Snapshot.Node::node)
                 .toList();
         if (!beforeOutages) {

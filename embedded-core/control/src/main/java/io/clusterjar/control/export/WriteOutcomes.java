@@ -87,13 +87,12 @@ final class WriteOutcomes {
             return false;
         }
         boolean early = !waited && !state.faults().isEmpty() && state.timeMs() - faultAtMs < acceptsForMs;
-        boolean determined =
-                switch (run.outcome()) {
-                    // A single continuous write may have been in flight when the fault began.
-                    case ACKNOWLEDGED -> faulted ? early && !(continuous && run.count() == 1) : state.converged();
-                    case REFUSED -> down.contains(run.node());
-                    case UNKNOWN -> false;
-                };
+        boolean determined = switch (run.outcome()) {
+            // A single continuous write may have been in flight when the fault began.
+            case ACKNOWLEDGED -> faulted ? early && !(continuous && run.count() == 1) : state.converged();
+            case REFUSED -> down.contains(run.node());
+            case UNKNOWN -> false;
+        };
         if (faulted) {
             sinceFault.add(new Sent(run, determined));
         }

@@ -136,16 +136,17 @@ final class FaultKinds {
     private static List<Property> fields(String group) {
         Map<String, List<Parameter>> byName = new LinkedHashMap<>();
         Map<String, Map<String, List<String>>> kindsByMeaning = new HashMap<>();
-        injectable().forEach(type -> parameters(type)
-                .filter(parameter -> parameter.group().equals(group))
-                .forEach(parameter -> {
-                    byName.computeIfAbsent(parameter.name(), name -> new ArrayList<>())
-                            .add(parameter);
-                    kindsByMeaning
-                            .computeIfAbsent(parameter.name(), name -> new LinkedHashMap<>())
-                            .computeIfAbsent(parameter.description(), text -> new ArrayList<>())
-                            .add(type.name());
-                }));
+        injectable()
+                .forEach(type -> parameters(type)
+                        .filter(parameter -> parameter.group().equals(group))
+                        .forEach(parameter -> {
+                            byName.computeIfAbsent(parameter.name(), name -> new ArrayList<>())
+                                    .add(parameter);
+                            kindsByMeaning
+                                    .computeIfAbsent(parameter.name(), name -> new LinkedHashMap<>())
+                                    .computeIfAbsent(parameter.description(), text -> new ArrayList<>())
+                                    .add(type.name());
+                        }));
         List<Property> fields = new ArrayList<>();
         byName.forEach((name, namesakes) -> {
             StringJoiner description = new StringJoiner(" ");

@@ -214,19 +214,18 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         Object value = fault.get(effect, Object.class);
         Code when = Code.of("#.when($)", pattern);
         String method = REQUEST_METHODS.getOrDefault(effect, effect);
-        Optional<Code> call =
-                switch (effect) {
-                    case "error" ->
-                        Optional.of(when.call(
-                                method,
-                                RequestParameters.standardError((String) value)
-                                        .map(Object.class::cast)
-                                        .orElse(value)));
-                    case "reply" -> Optional.of(when.plus(value.equals("ok") ? ".answerOk()" : ".answer(null)"));
-                    case "array" -> Optional.of(when.plus(".answer($.of($))", List.class, value));
-                    case "moved", "ask" -> one(effect).map(node -> when.call(method, node));
-                    default -> Optional.of(when.call(method, value));
-                };
+        Optional<Code> call = switch (effect) {
+            case "error" ->
+                Optional.of(when.call(
+                        method,
+                        RequestParameters.standardError((String) value)
+                                .map(Object.class::cast)
+                                .orElse(value)));
+            case "reply" -> Optional.of(when.plus(value.equals("ok") ? ".answerOk()" : ".answer(null)"));
+            case "array" -> Optional.of(when.plus(".answer($.of($))", List.class, value));
+            case "moved", "ask" -> one(effect).map(node -> when.call(method, node));
+            default -> Optional.of(when.call(method, value));
+        };
         return call.filter(unused -> isRedisNodes("nodes"));
     }
 

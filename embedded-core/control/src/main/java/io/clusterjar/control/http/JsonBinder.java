@@ -234,16 +234,15 @@ final class JsonBinder {
 
     private void expect(boolean matches, String path, String expected) {
         if (!matches) {
-            String actual =
-                    switch (parser.currentToken()) {
-                        case START_OBJECT -> "an object";
-                        case START_ARRAY -> "an array";
-                        case VALUE_STRING -> "a string";
-                        case VALUE_NUMBER_INT -> "an integer";
-                        case VALUE_NUMBER_FLOAT -> "a decimal number";
-                        case VALUE_TRUE, VALUE_FALSE -> "a boolean";
-                        default -> "null";
-                    };
+            String actual = switch (parser.currentToken()) {
+                case START_OBJECT -> "an object";
+                case START_ARRAY -> "an array";
+                case VALUE_STRING -> "a string";
+                case VALUE_NUMBER_INT -> "an integer";
+                case VALUE_NUMBER_FLOAT -> "a decimal number";
+                case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+                default -> "null";
+            };
             String message = (path.isEmpty() ? "The body" : path) + " must be " + expected + ", not " + actual;
             throw new ApiException(400, "wrong-type", message, path.isEmpty() ? null : path);
         }

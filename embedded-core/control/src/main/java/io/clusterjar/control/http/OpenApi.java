@@ -33,12 +33,11 @@ public final class OpenApi {
     static String text(List<Route> routes) {
         StringJoiner text = new StringJoiner(",\n", "{\n", "\n}\n");
         for (Map.Entry<String, JsonNode> part : new OpenApi().document(routes).properties()) {
-            int depth =
-                    switch (part.getKey()) {
-                        case "paths" -> PATH_LINE_DEPTH;
-                        case "components" -> COMPONENT_LINE_DEPTH;
-                        default -> 1;
-                    };
+            int depth = switch (part.getKey()) {
+                case "paths" -> PATH_LINE_DEPTH;
+                case "components" -> COMPONENT_LINE_DEPTH;
+                default -> 1;
+            };
             text.add(print(part, 1, depth));
         }
         return text.toString();

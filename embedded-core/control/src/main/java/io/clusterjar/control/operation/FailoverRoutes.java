@@ -104,12 +104,11 @@ final class FailoverRoutes {
                         ApiException.conflict(replica.name() + " is not the replica of a node of this deployment"));
         ManualFailover failover = new ManualFailover(session, old, replica, mode);
         try (ClockJump jump = new ClockJump(session)) {
-            ClusterNode promoted =
-                    switch (session.topology().kind()) {
-                        case CLUSTER -> failover.inCluster();
-                        case SENTINEL -> failover.withSentinels((EmbeddedSentinel) deployment, selected == replica);
-                        case STANDALONE -> failover.standalone((EmbeddedRedis) deployment);
-                    };
+            ClusterNode promoted = switch (session.topology().kind()) {
+                case CLUSTER -> failover.inCluster();
+                case SENTINEL -> failover.withSentinels((EmbeddedSentinel) deployment, selected == replica);
+                case STANDALONE -> failover.standalone((EmbeddedRedis) deployment);
+            };
             Failover done = new Failover(
                     selected, old, promoted, mode, session.topology().hasManagedFailover(), failover.statements());
             return new FailoverResult(promoted.name(), jump.record(done));

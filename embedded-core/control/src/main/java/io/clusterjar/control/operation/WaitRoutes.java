@@ -154,7 +154,8 @@ final class WaitRoutes {
 
     private static void awaitSuspicion(Session session, Await await, ClusterNode suspect) {
         List<ClusterNode> peers = session.cluster("The condition suspected").nodes();
-        await.until(suspect.name() + " is suspected", () -> peers.stream()
-                .anyMatch(peer -> peer.isRunning() && peer.suspects(suspect)));
+        await.until(
+                suspect.name() + " is suspected",
+                () -> peers.stream().anyMatch(peer -> peer.isRunning() && peer.suspects(suspect)));
     }
 }

@@ -169,8 +169,10 @@ class CommandTest {
     void shouldGiveUpWhenThereIsNoUsableReply() {
         cluster.clock().freeze();
         assertThat(text("BLPOP k 0")).contains("no reply while the clock is frozen");
-        cluster.await().until("the client is gone", () -> String.valueOf(node.execute("INFO", "clients"))
-                .contains("blocked_clients:0"));
+        cluster.await()
+                .until(
+                        "the client is gone",
+                        () -> String.valueOf(node.execute("INFO", "clients")).contains("blocked_clients:0"));
         text("SETRANGE k " + CommandRunner.MAX_REPLY_BYTES + " x");
         assertThat(text("GET k")).contains("larger than");
         assertThat(text("EVAL 'local t = {} for i = 1, 40 do t = {t} end return t' 0"))

@@ -78,8 +78,9 @@ class WriterTest {
         cut.close();
         cluster.await().fastForward().converged();
         assertThat(counts(write(api, "a", "{'count':2}"))).containsExactly(2, 0, 0);
-        assertThat(cluster.lostWrites()).hasSize(7).allMatch(lost -> lost.client()
-                .equals("a"));
+        assertThat(cluster.lostWrites())
+                .hasSize(7)
+                .allMatch(lost -> lost.client().equals("a"));
     }
 
     @Test

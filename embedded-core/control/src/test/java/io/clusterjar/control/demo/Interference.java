@@ -48,44 +48,40 @@ enum Interference {
                 .orElse(master.equals("node-3") ? "node-2" : "node-3");
         String demo = "?deployment=demo";
         String faults = "/v1/faults" + demo;
-        ApiFixture.Response response =
-                switch (this) {
-                    case HEAL -> api.delete(faults);
-                    case WRITER -> api.put("/v1/clients/client-a/writer" + demo, "{'key':'user','interval':'500ms'}");
-                    case CRASH_MASTER -> api.post(faults, "{'kind':'crash','node':'" + master + "'}");
-                    case RESET -> api.post("/v1/reset" + demo, "{}");
-                    case FAILOVER -> prompt(api, sentinel ? "sentinel-1" : replica, failover(sentinel));
-                    case RESTART -> api.post("/v1/nodes/" + first + "/restart" + demo, "{}");
-                    case PROMPT_WRITE -> prompt(api, master, "SET {user}:prompt 1");
-                    case CRASH_REPLICA -> api.post(faults, "{'kind':'crash','node':'" + replica + "'}");
-                    case ADVANCE -> api.post("/v1/clock/advance" + demo, "{'duration':'40s'}");
-                    case ISOLATE -> api.post(faults, "{'kind':'isolate','a':['" + replica + "']}");
-                    case FLUSH -> prompt(api, master, "FLUSHALL");
-                    case UNFREEZE -> api.put("/v1/clock" + demo, "{'frozen':false}");
-                    case CLEAR_AFTER_CRASH -> {
-                        CRASH_REPLICA.apply(api, deployment);
-                        yield api.delete("/v1/actions" + demo);
-                    }
-                    case PAUSE -> api.post(faults, "{'kind':'pause','node':'" + replica + "'}");
-                    case TAKEOVER ->
-                        sentinel
-                                ? prompt(api, replica, "REPLICAOF NO ONE")
-                                : api.post("/v1/failover" + demo, "{'node':'" + replica + "','mode':'takeover'}");
-                    case LATENCY ->
-                        api.post(
-                                faults,
-                                "{'kind':'latency','a':['" + master + "'],'b':['" + replica + "'],'latency':'3s'}");
-                    case DELETE_CLIENT -> api.delete("/v1/clients/client-a" + demo);
-                    case REMOVE ->
-                        sentinel
-                                ? prompt(api, "sentinel-1", "SENTINEL REMOVE mymaster")
-                                : api.delete("/v1/nodes/" + replica + demo);
-                    case SLOW_WRITER -> {
-                        WRITER.apply(api, deployment);
-                        yield api.post(
-                                faults, "{'kind':'latency','a':['client-a'],'b':['" + master + "'],'latency':'200ms'}");
-                    }
-                };
+        ApiFixture.Response response = switch (this) {
+            case HEAL -> api.delete(faults);
+            case WRITER -> api.put("/v1/clients/client-a/writer" + demo, "{'key':'user','interval':'500ms'}");
+            case CRASH_MASTER -> api.post(faults, "{'kind':'crash','node':'" + master + "'}");
+            case RESET -> api.post("/v1/reset" + demo, "{}");
+            case FAILOVER -> prompt(api, sentinel ? "sentinel-1" : replica, failover(sentinel));
+            case RESTART -> api.post("/v1/nodes/" + first + "/restart" + demo, "{}");
+            case PROMPT_WRITE -> prompt(api, master, "SET {user}:prompt 1");
+            case CRASH_REPLICA -> api.post(faults, "{'kind':'crash','node':'" + replica + "'}");
+            case ADVANCE -> api.post("/v1/clock/advance" + demo, "{'duration':'40s'}");
+            case ISOLATE -> api.post(faults, "{'kind':'isolate','a':['" + replica + "']}");
+            case FLUSH -> prompt(api, master, "FLUSHALL");
+            case UNFREEZE -> api.put("/v1/clock" + demo, "{'frozen':false}");
+            case CLEAR_AFTER_CRASH -> {
+                CRASH_REPLICA.apply(api, deployment);
+                yield api.delete("/v1/actions" + demo);
+            }
+            case PAUSE -> api.post(faults, "{'kind':'pause','node':'" + replica + "'}");
+            case TAKEOVER ->
+                sentinel
+                        ? prompt(api, replica, "REPLICAOF NO ONE")
+                        : api.post("/v1/failover" + demo, "{'node':'" + replica + "','mode':'takeover'}");
+            case LATENCY ->
+                api.post(faults, "{'kind':'latency','a':['" + master + "'],'b':['" + replica + "'],'latency':'3s'}");
+            case DELETE_CLIENT -> api.delete("/v1/clients/client-a" + demo);
+            case REMOVE ->
+                sentinel
+                        ? prompt(api, "sentinel-1", "SENTINEL REMOVE mymaster")
+                        : api.delete("/v1/nodes/" + replica + demo);
+            case SLOW_WRITER -> {
+                WRITER.apply(api, deployment);
+                yield api.post(faults, "{'kind':'latency','a':['client-a'],'b':['" + master + "'],'latency':'200ms'}");
+            }
+        };
         assertThat(response.status()).as(response.text()).isIn(200, 201, 404, 409);
     }
 

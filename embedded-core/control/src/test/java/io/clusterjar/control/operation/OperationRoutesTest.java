@@ -303,9 +303,11 @@ class OperationRoutesTest {
         assertThat(moved.at("/action/cli").asText()).isEqualTo("clusterjar reshard --to node-3 --range \"0-8,20\"");
         assertThat(cluster.node("node-3").slots()).contains(new SlotRange(0, 8), new SlotRange(20, 20));
         api.post("/v1/rebalance", "").ok();
-        assertThat(cluster.masters()).allSatisfy(master -> assertThat(
-                        master.slots().stream().mapToInt(SlotRange::count).sum())
-                .isBetween(5461, 5462));
+        assertThat(cluster.masters())
+                .allSatisfy(master -> assertThat(master.slots().stream()
+                                .mapToInt(SlotRange::count)
+                                .sum())
+                        .isBetween(5461, 5462));
     }
 
     @Test
@@ -322,8 +324,9 @@ class OperationRoutesTest {
 
         JsonNode page = api.get("/v1/journal?commands=SET&nodes=node-1&limit=1").ok();
         assertThat(page.get("count").asInt()).isEqualTo(2);
-        assertThat(page.get("entries")).singleElement().satisfies(entry -> assertThat(entry.get("arguments"))
-                .hasToString("[\"SET\",\"b\",\"2\"]"));
+        assertThat(page.get("entries"))
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.get("arguments")).hasToString("[\"SET\",\"b\",\"2\"]"));
         assertThat(api.get("/v1/journal?limit=10001").error(400).get("field").asText())
                 .isEqualTo("limit");
         assertThat(api.get("/v1/journal?commands=GTE").error(400).get("field").asText())

@@ -66,10 +66,14 @@ class OtherDeploymentsStateTest {
             redis.clock().freeze();
             ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
-            redis.await().fastForward().until("the sentinel names a replica", () -> redis.sentinel(0)
-                    .masterNamed("mymaster")
-                    .filter(master -> master != old)
-                    .isPresent());
+            redis.await()
+                    .fastForward()
+                    .until(
+                            "the sentinel names a replica",
+                            () -> redis.sentinel(0)
+                                    .masterNamed("mymaster")
+                                    .filter(master -> master != old)
+                                    .isPresent());
 
             JsonNode sentinel = named(api.get("/v1/state").ok().get("nodes"), "sentinel-1");
 

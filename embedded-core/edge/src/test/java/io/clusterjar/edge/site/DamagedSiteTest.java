@@ -68,8 +68,9 @@ class DamagedSiteTest {
 
             EdgeRedis first = site.machines.get(0);
             String place = directory.resolve("machine-2") + File.separator + "node-*/damaged-* on " + site.peers.get(2);
-            Poll.until("health names the files", () -> first.health().reasons().stream()
-                    .anyMatch(reason -> reason.contains(place)));
+            Poll.until(
+                    "health names the files",
+                    () -> first.health().reasons().stream().anyMatch(reason -> reason.contains(place)));
             assertThat(first.health().isReady()).isFalse();
 
             EdgeCluster.acceptDataLoss(Upstream.at("127.0.0.1", site.port(1)));
@@ -91,7 +92,9 @@ class DamagedSiteTest {
     }
 
     private static void awaitHealth(LoopbackSite site) throws Exception {
-        Poll.until("no machine has a reason", () -> site.machines.stream()
-                .allMatch(machine -> machine.health().reasons().isEmpty()));
+        Poll.until(
+                "no machine has a reason",
+                () -> site.machines.stream()
+                        .allMatch(machine -> machine.health().reasons().isEmpty()));
     }
 }

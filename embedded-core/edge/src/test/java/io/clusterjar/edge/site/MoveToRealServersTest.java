@@ -77,8 +77,10 @@ class MoveToRealServersTest {
     }
 
     private void takeOver(LoopbackSite site, RealRedis server, NodeLine master) throws Exception {
-        Poll.until("the nodes agree", () -> RedisCli.cluster("check", site.peers.get(0), "-a", PASSWORD)
-                .endsWith("exit 0"));
+        Poll.until(
+                "the nodes agree",
+                () -> RedisCli.cluster("check", site.peers.get(0), "-a", PASSWORD)
+                        .endsWith("exit 0"));
         assertThat(RedisCli.cluster(
                         "add-node",
                         address(server),
@@ -89,19 +91,29 @@ class MoveToRealServersTest {
                         "--cluster-master-id",
                         master.id()))
                 .endsWith("exit 0");
-        Poll.until(server + " is in sync", () -> call(server, "INFO", "replication")
-                .contains("master_link_status:up"));
+        Poll.until(
+                server + " is in sync",
+                () -> call(server, "INFO", "replication").contains("master_link_status:up"));
         awaitEveryMachine(site, server, "slave");
-        Poll.until(server + " knows every master", () -> call(server, "CLUSTER", "INFO")
-                .contains("cluster_slots_ok:16384"));
+        Poll.until(
+                server + " knows every master",
+                () -> call(server, "CLUSTER", "INFO").contains("cluster_slots_ok:16384"));
 
         failOver(server);
 
         awaitEveryMachine(site, server, "master");
         // A replica that does not know the server yet still asks its former master, and must not stand.
-        Poll.until("the former master gives no pre-vote", () -> RedisCli.run(
-                        "-a", PASSWORD, "-p", "" + master.port(), "REPLCONF", "clusterjar-site", "STATUS prevote")
-                .contains("BUSY"));
+        Poll.until(
+                "the former master gives no pre-vote",
+                () -> RedisCli.run(
+                                "-a",
+                                PASSWORD,
+                                "-p",
+                                "" + master.port(),
+                                "REPLCONF",
+                                "clusterjar-site",
+                                "STATUS prevote")
+                        .contains("BUSY"));
     }
 
     /** Repeats the command as an operator does, because Redis abandons a manual failover that lacks votes. */

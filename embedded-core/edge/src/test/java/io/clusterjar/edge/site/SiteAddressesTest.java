@@ -95,9 +95,11 @@ class SiteAddressesTest {
             machines.forEach(machine -> machine.removeFromLog("MISCONFIGURED")); // a new site has no grace period
             machines.get(0).moveTo(11);
             // Health can still be clean from before the change, so it does not show that every node has followed.
-            Poll.until("all nodes list the new address", () -> machines.stream()
-                    .allMatch(machine -> IntStream.rangeClosed(PORT, PORT + 2)
-                            .allMatch(port -> listsOnlyCurrentAddresses(machine, port))));
+            Poll.until(
+                    "all nodes list the new address",
+                    () -> machines.stream()
+                            .allMatch(machine -> IntStream.rangeClosed(PORT, PORT + 2)
+                                    .allMatch(port -> listsOnlyCurrentAddresses(machine, port))));
             awaitCleanSite();
 
             machines.get(2).kill();

@@ -177,8 +177,9 @@ class ThreeJvmsTest {
             }
             verify(key -> false);
             for (Host host : hosts) {
-                Poll.until(host.address + " has no reason", () -> get(host, "/ready")
-                        .matches("(?s).*\r\n\r\nready\\s*"));
+                Poll.until(
+                        host.address + " has no reason",
+                        () -> get(host, "/ready").matches("(?s).*\r\n\r\nready\\s*"));
             }
             assertThat(log).noneMatch(line -> line.contains("closes before its handover has finished"));
             survive("kill -9", hosts.get(0), Host::kill, this::start);
@@ -381,9 +382,10 @@ class ThreeJvmsTest {
         return nodes.size() == (1 + replicas) * hosts.size()
                 && nodes.stream().allMatch(NodeLine::isHealthy)
                 && masters.stream().map(NodeLine::host).distinct().count() == hosts.size()
-                && masters.stream().allMatch(master -> nodes.stream()
-                        .anyMatch(node -> node.masterId().equals(master.id())
-                                && !node.host().equals(master.host())));
+                && masters.stream()
+                        .allMatch(master -> nodes.stream()
+                                .anyMatch(node -> node.masterId().equals(master.id())
+                                        && !node.host().equals(master.host())));
     }
 
     private List<NodeLine> masters(Host observer) throws Exception {

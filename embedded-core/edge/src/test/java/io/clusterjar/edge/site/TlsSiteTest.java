@@ -82,8 +82,9 @@ class TlsSiteTest {
                 count = counters.stop();
             }
             for (int port : List.of(site.port(0), site.port(0) + 1, site.port(2) + BUS_OFFSET)) {
-                Poll.until(port + " has the renewed certificate", () -> renewed.chain()
-                        .contains(handshake(member, port)));
+                Poll.until(
+                        port + " has the renewed certificate",
+                        () -> renewed.chain().contains(handshake(member, port)));
             }
 
             EdgeRedis edge = site.machines.get(1);

@@ -136,12 +136,11 @@ public final class AclSelector {
         int access = 0;
         int offset = 1;
         while (offset < rule.length() && rule.charAt(offset) != '~') {
-            int letter =
-                    switch (rule.charAt(offset++)) {
-                        case 'r', 'R' -> READ;
-                        case 'w', 'W' -> WRITE;
-                        default -> 0;
-                    };
+            int letter = switch (rule.charAt(offset++)) {
+                case 'r', 'R' -> READ;
+                case 'w', 'W' -> WRITE;
+                default -> 0;
+            };
             if (letter == 0 || (access & letter) != 0) {
                 throw AclRuleException.syntax();
             }

@@ -103,8 +103,9 @@ public final class ClusterRestart {
     }
 
     private boolean isFullMesh() {
-        return agents.stream().allMatch(agent -> byId.keySet().stream()
-                .allMatch(id -> agent.state().lookup(id) != null));
+        return agents.stream()
+                .allMatch(agent ->
+                        byId.keySet().stream().allMatch(id -> agent.state().lookup(id) != null));
     }
 
     /** Returns true if all nodes agree on the masters, their slots and their replicas. */

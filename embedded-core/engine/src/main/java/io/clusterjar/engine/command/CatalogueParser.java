@@ -97,16 +97,15 @@ final class CatalogueParser {
     }
 
     private KeySpec keySpec(String type) {
-        KeySpec spec =
-                switch (type) {
-                    case "key" -> KeySpec.key(number(), keyFlags());
-                    case "range" -> new KeySpec.Range(number(), number(), number(), number(), keyFlags());
-                    case "keynum" -> new KeySpec.Counted(number(), keyFlags());
-                    case "pairnum" -> new KeySpec.Counted(number(), 2, keyFlags());
-                    case "keyword" -> new KeySpec.Keyword(word(), number(), number(), number(), number(), keyFlags());
-                    case "unknown" -> new KeySpec.Unknown(keyFlags());
-                    default -> throw invalid(type);
-                };
+        KeySpec spec = switch (type) {
+            case "key" -> KeySpec.key(number(), keyFlags());
+            case "range" -> new KeySpec.Range(number(), number(), number(), number(), keyFlags());
+            case "keynum" -> new KeySpec.Counted(number(), keyFlags());
+            case "pairnum" -> new KeySpec.Counted(number(), 2, keyFlags());
+            case "keyword" -> new KeySpec.Keyword(word(), number(), number(), number(), number(), keyFlags());
+            case "unknown" -> new KeySpec.Unknown(keyFlags());
+            default -> throw invalid(type);
+        };
         if (peek() != ')') {
             KeyRule rule = rule(word().substring("rule=".length()));
             boolean varying = (spec.flags() & KeyFlag.VARIABLE_FLAGS) != 0;

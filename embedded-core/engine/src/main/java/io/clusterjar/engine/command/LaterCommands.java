@@ -11,8 +11,10 @@ public final class LaterCommands {
     /** Returns the later release with this command, unless an emulated version is better advice. */
     public static Optional<LaterRelease> releaseOf(ServerProfile own, String command) {
         return LaterRelease.ofCommand(own, command)
-                .filter(release -> release.isBestAdvice(own, profile -> CommandCatalogue.of(profile).specs().stream()
-                        .anyMatch(spec -> spec.name().equalsIgnoreCase(command))));
+                .filter(release -> release.isBestAdvice(
+                        own,
+                        profile -> CommandCatalogue.of(profile).specs().stream()
+                                .anyMatch(spec -> spec.name().equalsIgnoreCase(command))));
     }
 
     /** Returns the remedy for a file that has a command of this release. */

@@ -146,17 +146,16 @@ final class ConfigValueCodec {
         while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
             digits++;
         }
-        long unit =
-                switch (text.substring(digits).toLowerCase(Locale.ROOT)) {
-                    case "", "b" -> 1L;
-                    case "k" -> 1000L;
-                    case "kb" -> 1024L;
-                    case "m" -> 1000L * 1000;
-                    case "mb" -> 1024L * 1024;
-                    case "g" -> 1000L * 1000 * 1000;
-                    case "gb" -> 1024L * 1024 * 1024;
-                    default -> throw new InvalidConfigException(error);
-                };
+        long unit = switch (text.substring(digits).toLowerCase(Locale.ROOT)) {
+            case "", "b" -> 1L;
+            case "k" -> 1000L;
+            case "kb" -> 1024L;
+            case "m" -> 1000L * 1000;
+            case "mb" -> 1024L * 1024;
+            case "g" -> 1000L * 1000 * 1000;
+            case "gb" -> 1024L * 1024 * 1024;
+            default -> throw new InvalidConfigException(error);
+        };
         if (digits == 0) {
             return 0; // as in Redis
         }

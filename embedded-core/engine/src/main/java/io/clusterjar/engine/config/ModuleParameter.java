@@ -178,14 +178,12 @@ public final class ModuleParameter {
 
     /** Returns the value as {@code CONFIG GET} shows it, or throws {@link InvalidConfigException}. */
     String normalize(String value) {
-        String normal =
-                switch (kind) {
-                    case NUMBER -> Long.toString(parseNumber(value));
-                    case FLAG -> choose(value, "argument must be 'yes' or 'no'");
-                    case CHOICE ->
-                        choose(value, "argument(s) must be one of the following: " + String.join(", ", choices));
-                    case TEXT -> normalizer.apply(value);
-                };
+        String normal = switch (kind) {
+            case NUMBER -> Long.toString(parseNumber(value));
+            case FLAG -> choose(value, "argument must be 'yes' or 'no'");
+            case CHOICE -> choose(value, "argument(s) must be one of the following: " + String.join(", ", choices));
+            case TEXT -> normalizer.apply(value);
+        };
         if (isFixed() && !normal.equals(defaultValue)) {
             throw new InvalidConfigException("only the default value '" + defaultValue + "' is supported");
         }

@@ -66,11 +66,10 @@ final class CallerChecks implements CommandCheck {
         if (request.caller().kind() != Caller.Kind.IN_PROCESS) {
             return null;
         }
-        boolean needsConnection =
-                switch (request.command().trait) {
-                    case MULTI, EXEC, DISCARD, WATCH, ASKING, SUBSCRIBING -> true;
-                    default -> request.command().has(CommandFlag.STREAMS);
-                };
+        boolean needsConnection = switch (request.command().trait) {
+            case MULTI, EXEC, DISCARD, WATCH, ASKING, SUBSCRIBING -> true;
+            default -> request.command().has(CommandFlag.STREAMS);
+        };
         return needsConnection
                 ? Rejection.of("ERR '" + request.command().name() + "' requires a persistent connection")
                 : null;

@@ -218,8 +218,15 @@ final class NodeParts {
         if (cluster != null && config.siteCopies() > 0) {
             admission = new Admission(cluster, commands.runId(), disk, engine.env());
             site = new SiteGuard(
-                    engine, net, cluster, replication, aof, disk, scripts, admission, () -> NodeVitals.of(this)
-                            .isBlocked());
+                    engine,
+                    net,
+                    cluster,
+                    replication,
+                    aof,
+                    disk,
+                    scripts,
+                    admission,
+                    () -> NodeVitals.of(this).isBlocked());
             replication.setGuard(site);
             cluster.setGuard(site);
             AdminGuard.install(engine, cluster, replication);

@@ -155,17 +155,16 @@ public final class RespReader {
             default -> {}
         }
         String text = new String(buffer, start + 1, lineEnd - start - 1, StandardCharsets.ISO_8859_1);
-        RespValue value =
-                switch (type) {
-                    case '+' -> new RespValue.Status(text);
-                    case '-' -> new RespValue.ErrorReply(text);
-                    case ':' -> new RespValue.Int(number(start + 1, lineEnd));
-                    case '_' -> new RespValue.Null(RespValue.Null.Kind.RESP3);
-                    case '#' -> new RespValue.Bool(text.equals("t"));
-                    case '(' -> new RespValue.BigNumber(text);
-                    case ',' -> new RespValue.Dbl(number(text));
-                    default -> throw new RespProtocolException("unknown reply type '" + (char) (type & 0xff) + "'");
-                };
+        RespValue value = switch (type) {
+            case '+' -> new RespValue.Status(text);
+            case '-' -> new RespValue.ErrorReply(text);
+            case ':' -> new RespValue.Int(number(start + 1, lineEnd));
+            case '_' -> new RespValue.Null(RespValue.Null.Kind.RESP3);
+            case '#' -> new RespValue.Bool(text.equals("t"));
+            case '(' -> new RespValue.BigNumber(text);
+            case ',' -> new RespValue.Dbl(number(text));
+            default -> throw new RespProtocolException("unknown reply type '" + (char) (type & 0xff) + "'");
+        };
         consume(lineEnd + 2);
         return value;
     }
@@ -209,12 +208,11 @@ public final class RespReader {
         if (frames.size() == DEPTH_LIMIT) {
             throw new RespProtocolException("reply nested deeper than " + DEPTH_LIMIT);
         }
-        long expected =
-                switch (type) {
-                    case '%' -> count * 2;
-                    case '|' -> count * 2 + 1;
-                    default -> count;
-                };
+        long expected = switch (type) {
+            case '%' -> count * 2;
+            case '|' -> count * 2 + 1;
+            default -> count;
+        };
         frames.addLast(new Frame(type, expected));
         return AGGREGATE_START;
     }

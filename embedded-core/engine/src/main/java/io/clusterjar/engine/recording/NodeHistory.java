@@ -195,13 +195,12 @@ public final class NodeHistory implements DataHistory {
      * @param offset the replication offset in those files
      */
     public void onStarted(ReplicationSource running, Origin origin, @Nullable String id, long offset, boolean master) {
-        Position loaded =
-                switch (origin) {
-                    case NOTHING -> Position.EMPTY;
-                    case RDB -> positionOfRdb(id, offset);
-                    case AOF -> aofWritten();
-                    case CHECKPOINT -> checkpoint;
-                };
+        Position loaded = switch (origin) {
+            case NOTHING -> Position.EMPTY;
+            case RDB -> positionOfRdb(id, offset);
+            case AOF -> aofWritten();
+            case CHECKPOINT -> checkpoint;
+        };
         if (offline != null) {
             discard(Event.RESTART, "", offline, List.of(loaded));
         }

@@ -18,13 +18,12 @@ final class MasterLinkLog {
 
     /** Returns the failure reason for a link that closed in {@code state}, or empty if it was in sync. */
     static String closed(MasterLink.State state, CloseCause cause, String tlsFailure) {
-        String reason =
-                switch (cause) {
-                    case END_OF_STREAM -> "connection lost";
-                    case RESET -> tlsFailure.isEmpty() ? "Connection reset by peer" : "TLS failed: " + tlsFailure;
-                    case REFUSED -> "Connection refused";
-                    case TIMED_OUT -> "Connection timed out";
-                };
+        String reason = switch (cause) {
+            case END_OF_STREAM -> "connection lost";
+            case RESET -> tlsFailure.isEmpty() ? "Connection reset by peer" : "TLS failed: " + tlsFailure;
+            case REFUSED -> "Connection refused";
+            case TIMED_OUT -> "Connection timed out";
+        };
         return switch (state) {
             case CONNECTING -> "Error condition on socket for SYNC: " + reason;
             case HANDSHAKE -> "Failed to read response from the server: " + reason;

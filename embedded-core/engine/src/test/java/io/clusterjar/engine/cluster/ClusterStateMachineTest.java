@@ -18,9 +18,11 @@ class ClusterStateMachineTest {
     }
 
     private void converge(int count) {
-        assertThat(bus.runUntil(30_000, () -> bus.nodes.stream()
-                        .filter(m -> m.up)
-                        .allMatch(m -> m.stateMachine.state().ok())))
+        assertThat(bus.runUntil(
+                        30_000,
+                        () -> bus.nodes.stream()
+                                .filter(m -> m.up)
+                                .allMatch(m -> m.stateMachine.state().ok())))
                 .isTrue();
         assertThat(bus.nodes).hasSizeGreaterThanOrEqualTo(count);
     }
@@ -131,9 +133,11 @@ class ClusterStateMachineTest {
             m.restart();
             m.stateMachine.membership().startConverged(bus.nowMs);
         }
-        assertThat(bus.runUntil(10_000, () -> bus.nodes.stream()
-                        .flatMap(m -> m.stateMachine.state().nodes().stream())
-                        .anyMatch(node -> node.hasFlag(NodeFlag.PFAIL | NodeFlag.FAIL))))
+        assertThat(bus.runUntil(
+                        10_000,
+                        () -> bus.nodes.stream()
+                                .flatMap(m -> m.stateMachine.state().nodes().stream())
+                                .anyMatch(node -> node.hasFlag(NodeFlag.PFAIL | NodeFlag.FAIL))))
                 .isFalse();
     }
 
@@ -166,8 +170,10 @@ class ClusterStateMachineTest {
         bus.run(10_000);
 
         isolated.heal();
-        assertThat(bus.runUntil(10_000, () -> isolated.stateMachine.state().nodes().stream()
-                        .anyMatch(node -> !node.hasFlag(NodeFlag.MYSELF | NodeFlag.PFAIL | NodeFlag.FAIL))))
+        assertThat(bus.runUntil(
+                        10_000,
+                        () -> isolated.stateMachine.state().nodes().stream()
+                                .anyMatch(node -> !node.hasFlag(NodeFlag.MYSELF | NodeFlag.PFAIL | NodeFlag.FAIL))))
                 .isTrue();
 
         assertThat(bus.runUntil(bus.nodeTimeoutMs * 3 / 4, isolated.stateMachine.state()::ok))

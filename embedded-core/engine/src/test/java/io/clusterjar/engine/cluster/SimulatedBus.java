@@ -95,8 +95,9 @@ final class SimulatedBus {
             m.stateMachine.membership().replicate(m.lookup(nodes.get((i - masters) % masters)));
             m.stateMachine.runDeferred(nowMs);
         }
-        if (!runUntil(20_000, () -> nodes.stream()
-                .allMatch(m -> m.stateMachine.state().ok()))) {
+        if (!runUntil(
+                20_000,
+                () -> nodes.stream().allMatch(m -> m.stateMachine.state().ok()))) {
             throw new AssertionError("not up");
         }
         run(3000);

@@ -63,13 +63,12 @@ class KeyspaceSnapshotTest {
         byte[] word = Bytes.latin1("word" + random.nextInt(1000));
         KeyEntry entry = database.find(key);
         if (entry == null) {
-            Value value =
-                    switch (random.nextInt(4)) {
-                        case 0 -> StringValue.of(random.nextLong());
-                        case 1 -> StringValue.text(word);
-                        case 2 -> new ListValue(-2);
-                        default -> new HashValue();
-                    };
+            Value value = switch (random.nextInt(4)) {
+                case 0 -> StringValue.of(random.nextLong());
+                case 1 -> StringValue.text(word);
+                case 2 -> new ListValue(-2);
+                default -> new HashValue();
+            };
             database.put(key, value, false);
             return;
         }

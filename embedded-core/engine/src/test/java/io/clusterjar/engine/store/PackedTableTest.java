@@ -260,8 +260,12 @@ class PackedTableTest {
                 Set<Integer> seen = new HashSet<>();
                 long cursor = 0;
                 do {
-                    cursor = TableScan.page(table, origin, cursor, 2, at -> assertThat(seen.add(at))
-                            .isTrue());
+                    cursor = TableScan.page(
+                            table,
+                            origin,
+                            cursor,
+                            2,
+                            at -> assertThat(seen.add(at)).isTrue());
                 } while (cursor != 0);
                 assertThat(seen).hasSize(size);
             }
@@ -284,8 +288,12 @@ class PackedTableTest {
             int calls = 0;
             int origin = seed % 2 == 0 ? 0 : random.nextInt();
             do {
-                cursor = TableScan.page(table, origin, cursor, 3, position -> assertThat(seen.add(value(position)))
-                        .isTrue());
+                cursor = TableScan.page(
+                        table,
+                        origin,
+                        cursor,
+                        3,
+                        position -> assertThat(seen.add(value(position))).isTrue());
                 int adding = random.nextInt(60);
                 if (random.nextInt(40) == 0) {
                     while (first < temporary) {

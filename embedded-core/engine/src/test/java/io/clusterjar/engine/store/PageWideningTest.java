@@ -177,8 +177,11 @@ class PageWideningTest {
         Set<Integer> seen = new HashSet<>();
         long cursor = 0;
         do {
-            cursor = TableScan.page(hash, cursor, 20, position -> assertThat(seen.add(id(hash, position)))
-                    .isTrue());
+            cursor = TableScan.page(
+                    hash,
+                    cursor,
+                    20,
+                    position -> assertThat(seen.add(id(hash, position))).isTrue());
             for (int i = 0; i < 200 && hash.usedBytes() < WIDENED_BYTES; i++) {
                 set(model.size(), value(random, 200));
             }

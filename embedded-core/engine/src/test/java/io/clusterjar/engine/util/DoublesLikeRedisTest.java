@@ -44,13 +44,12 @@ class DoublesLikeRedisTest {
 
     /** Generates arbitrary bit patterns, short decimals and results of arithmetic. */
     private static double next(SplittableRandom random) {
-        double value =
-                switch (random.nextInt(4)) {
-                    case 0 -> Double.longBitsToDouble(random.nextLong());
-                    case 1 -> random.nextInt(-100_000, 100_000) / 1000.0;
-                    case 2 -> random.nextInt(1000) * Math.pow(10, random.nextInt(-30, 30));
-                    default -> random.nextInt(1000) / 7.0 * 0.1;
-                };
+        double value = switch (random.nextInt(4)) {
+            case 0 -> Double.longBitsToDouble(random.nextLong());
+            case 1 -> random.nextInt(-100_000, 100_000) / 1000.0;
+            case 2 -> random.nextInt(1000) * Math.pow(10, random.nextInt(-30, 30));
+            default -> random.nextInt(1000) / 7.0 * 0.1;
+        };
         return Double.isFinite(value) ? value : 0.5;
     }
 }

@@ -431,14 +431,13 @@ class CodeWriter {
     int operand(Expression e) {
         asValue(e);
         if (constants.size() <= Opcode.MAX_OPERAND_CONSTANT) {
-            int at =
-                    switch (e.kind) {
-                        case NIL -> constant(NIL_KEY, null);
-                        case TRUE -> constant(true, true);
-                        case FALSE -> constant(false, false);
-                        case NUMBER -> constant(e.number);
-                        default -> -1;
-                    };
+            int at = switch (e.kind) {
+                case NIL -> constant(NIL_KEY, null);
+                case TRUE -> constant(true, true);
+                case FALSE -> constant(false, false);
+                case NUMBER -> constant(e.number);
+                default -> -1;
+            };
             if (at >= 0) {
                 e.changeKind(Expression.Kind.CONSTANT, at);
                 return at | Opcode.CONSTANT;
@@ -505,15 +504,14 @@ class CodeWriter {
     /** Emits code that falls through if the expression is true ({@code luaK_goiftrue}). */
     void goIfTrue(Expression e) {
         dischargeVars(e);
-        int jump =
-                switch (e.kind) {
-                    case CONSTANT, NUMBER, TRUE -> NO_JUMP;
-                    case JUMP -> {
-                        invert(e);
-                        yield e.info;
-                    }
-                    default -> jumpWhen(e, false);
-                };
+        int jump = switch (e.kind) {
+            case CONSTANT, NUMBER, TRUE -> NO_JUMP;
+            case JUMP -> {
+                invert(e);
+                yield e.info;
+            }
+            default -> jumpWhen(e, false);
+        };
         e.falseJumps = concatJumps(e.falseJumps, jump);
         patchHere(e.trueJumps);
         e.trueJumps = NO_JUMP;
@@ -521,12 +519,11 @@ class CodeWriter {
 
     private void goIfFalse(Expression e) {
         dischargeVars(e);
-        int jump =
-                switch (e.kind) {
-                    case NIL, FALSE -> NO_JUMP;
-                    case JUMP -> e.info;
-                    default -> jumpWhen(e, true);
-                };
+        int jump = switch (e.kind) {
+            case NIL, FALSE -> NO_JUMP;
+            case JUMP -> e.info;
+            default -> jumpWhen(e, true);
+        };
         e.trueJumps = concatJumps(e.trueJumps, jump);
         patchHere(e.falseJumps);
         e.falseJumps = NO_JUMP;

@@ -247,12 +247,11 @@ final class StringFormatter {
         if (text.length == 0) {
             text = new byte[PrintfNumbers.MAX_LENGTH];
         }
-        int length =
-                switch (conversion) {
-                    case 'f' -> PrintfNumbers.fixed(value, places, alternative, text, 0);
-                    case 'e', 'E' -> PrintfNumbers.scientific(value, places, alternative, text, 0);
-                    default -> PrintfNumbers.general(value, places, alternative, text, 0);
-                };
+        int length = switch (conversion) {
+            case 'f' -> PrintfNumbers.fixed(value, places, alternative, text, 0);
+            case 'e', 'E' -> PrintfNumbers.scientific(value, places, alternative, text, 0);
+            default -> PrintfNumbers.general(value, places, alternative, text, 0);
+        };
         if (upperCase) {
             for (int i = 0; i < length; i++) {
                 text[i] = text[i] == 'e' ? (byte) 'E' : text[i];

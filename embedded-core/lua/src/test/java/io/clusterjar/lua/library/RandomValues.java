@@ -63,12 +63,11 @@ final class RandomValues {
         if (oneIn(8)) {
             return LuaString.of(oneOf("1", "0x10", "-3.5", "1e2", " 7 ", "nan", "inf", "0x", "on", "off", "null", ""));
         }
-        int length =
-                switch (random.nextInt(10)) {
-                    case 0 -> oneOf(31, 32, 33, 255, 256);
-                    case 1 -> 0;
-                    default -> random.nextInt(8);
-                };
+        int length = switch (random.nextInt(10)) {
+            case 0 -> oneOf(31, 32, 33, 255, 256);
+            case 1 -> 0;
+            default -> random.nextInt(8);
+        };
         byte[] bytes = new byte[length];
         boolean isText = !oneIn(4);
         for (int i = 0; i < length; i++) {
@@ -102,13 +101,12 @@ final class RandomValues {
         int size = random.nextInt(oneIn(5) ? 20 : 5);
         int kind = random.nextInt(5);
         for (int i = 1; i <= size; i++) {
-            Object key =
-                    switch (kind) {
-                        case 0, 1 -> (double) i;
-                        case 2 -> string();
-                        case 3 -> (double) random.nextInt(oneIn(5) ? 100 : 12);
-                        default -> size == 1 ? value(1) : key();
-                    };
+            Object key = switch (kind) {
+                case 0, 1 -> (double) i;
+                case 2 -> string();
+                case 3 -> (double) random.nextInt(oneIn(5) ? 100 : 12);
+                default -> size == 1 ? value(1) : key();
+            };
             if (key != null && !(key instanceof Double number && Double.isNaN(number))) {
                 table.set(key, value(depth - 1));
             }

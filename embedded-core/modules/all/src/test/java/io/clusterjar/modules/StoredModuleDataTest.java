@@ -150,9 +150,11 @@ class StoredModuleDataTest {
             fill(client);
             if (format.equals("aof")) {
                 client.execute("BGREWRITEAOF");
-                redis.await().until("the rewrite", () -> String.valueOf(
-                                redis.initialMaster().execute("INFO", "persistence"))
-                        .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
+                redis.await()
+                        .until(
+                                "the rewrite",
+                                () -> String.valueOf(redis.initialMaster().execute("INFO", "persistence"))
+                                        .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
             }
         }
         Files.createDirectories(FIXTURES);

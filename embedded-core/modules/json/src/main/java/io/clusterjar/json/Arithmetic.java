@@ -27,12 +27,11 @@ enum Arithmetic {
                 throw new CommandError("ERR numeric overflow");
             }
         }
-        double result =
-                switch (this) {
-                    case ADD -> left.doubleValue() + right.doubleValue();
-                    case MULTIPLY -> left.doubleValue() * right.doubleValue();
-                    case POWER -> StrictMath.pow(left.doubleValue(), right.doubleValue());
-                };
+        double result = switch (this) {
+            case ADD -> left.doubleValue() + right.doubleValue();
+            case MULTIPLY -> left.doubleValue() * right.doubleValue();
+            case POWER -> StrictMath.pow(left.doubleValue(), right.doubleValue());
+        };
         if (!Double.isFinite(result)) {
             throw new CommandError("ERR result is not a number");
         }

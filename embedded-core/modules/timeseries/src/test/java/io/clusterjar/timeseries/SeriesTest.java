@@ -58,13 +58,12 @@ class SeriesTest {
 
     private static void write(Random random, Series series, TreeMap<Long, Double> model) {
         long last = series.lastTimestamp();
-        long timestamp =
-                switch (random.nextInt(8)) {
-                    case 0 -> random.nextLong(last + 1);
-                    case 1 -> last;
-                    case 2 -> Objects.requireNonNullElse(model.floorKey(random.nextLong(last + 1)), 0L);
-                    default -> last + random.nextLong(1L << random.nextInt(40));
-                };
+        long timestamp = switch (random.nextInt(8)) {
+            case 0 -> random.nextLong(last + 1);
+            case 1 -> last;
+            case 2 -> Objects.requireNonNullElse(model.floorKey(random.nextLong(last + 1)), 0L);
+            default -> last + random.nextLong(1L << random.nextInt(40));
+        };
         if (random.nextInt(40) == 0) {
             long to = timestamp + random.nextLong(last / 8 + 1);
             Map<Long, Double> deleted = model.subMap(timestamp, true, to, true);

@@ -69,8 +69,9 @@ class GraphTest {
                         .flatMap(distance ->
                                 Stream.of(Neighbor.rank(0, distance), Neighbor.rank(Integer.MAX_VALUE, distance))))
                 .isSorted();
-        assertThat(distances.stream().map(distance -> Neighbor.of(Neighbor.rank(0, distance), set.elements())
-                        .distance()))
+        assertThat(distances.stream()
+                        .map(distance -> Neighbor.of(Neighbor.rank(0, distance), set.elements())
+                                .distance()))
                 .isEqualTo(distances);
     }
 

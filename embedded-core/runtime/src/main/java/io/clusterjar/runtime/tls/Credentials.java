@@ -102,13 +102,12 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
         }
-        String algorithm =
-                switch (key.getAlgorithm()) {
-                    case "EC" -> "SHA256withECDSA";
-                    case "RSA" -> "SHA256withRSA";
-                    case "EdDSA" -> "EdDSA";
-                    default -> "";
-                };
+        String algorithm = switch (key.getAlgorithm()) {
+            case "EC" -> "SHA256withECDSA";
+            case "RSA" -> "SHA256withRSA";
+            case "EdDSA" -> "EdDSA";
+            default -> "";
+        };
         if (algorithm.isEmpty()) {
             return true;
         }

@@ -189,9 +189,11 @@ class LayerArchitectureTest {
         noClasses()
                 .should()
                 .accessTargetWhere(calls(Arrays.class, "equals", "mismatch", "compare")
-                        .and(DescribedPredicate.describe("in a password check", access -> access.getOrigin()
-                                .getName()
-                                .matches("(?i).*(password|secret|authenticate).*"))))
+                        .and(DescribedPredicate.describe(
+                                "in a password check",
+                                access -> access.getOrigin()
+                                        .getName()
+                                        .matches("(?i).*(password|secret|authenticate).*"))))
                 .check(CLASSES);
     }
 

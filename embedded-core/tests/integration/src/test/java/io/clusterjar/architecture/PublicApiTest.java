@@ -36,9 +36,11 @@ class PublicApiTest {
                 supertypes(type)
                         .filter(PublicApiTest::isInternal)
                         .forEach(internal -> leaks.add(type.getName() + " is a " + internal.getName()));
-                type.getMembers().stream().filter(PublicApiTest::isVisible).forEach(member -> involved(member)
-                        .filter(PublicApiTest::isInternal)
-                        .forEach(internal -> leaks.add(member.getFullName() + " shows " + internal.getName())));
+                type.getMembers().stream()
+                        .filter(PublicApiTest::isVisible)
+                        .forEach(member -> involved(member)
+                                .filter(PublicApiTest::isInternal)
+                                .forEach(internal -> leaks.add(member.getFullName() + " shows " + internal.getName())));
             }
         }
 

@@ -137,9 +137,10 @@ class PublishedArtifactsTest {
     void shouldDocumentTheDependenciesOfEachArtifact() throws IOException {
         String page = page("artifacts.md");
 
-        published().forEach((artifact, pom) -> assertThat(page)
-                .contains("| `" + artifact + "` | `" + pom.property("module.name") + "` | `"
-                        + String.join("`, `", pom.inheritedDependencies()) + "` |"));
+        published()
+                .forEach((artifact, pom) -> assertThat(page)
+                        .contains("| `" + artifact + "` | `" + pom.property("module.name") + "` | `"
+                                + String.join("`, `", pom.inheritedDependencies()) + "` |"));
     }
 
     @Test

@@ -54,8 +54,11 @@ class InteroperabilityPagesTest {
                     EmbeddedRedis.builder().config("masterauth", "secret").start()) {
                 ClusterNode node = redis.initialMaster();
                 node.execute("REPLICAOF", "127.0.0.1", sourcePort);
-                redis.await().until("the initial sync", () -> String.valueOf(node.execute("INFO", "replication"))
-                        .contains("master_link_status:up"));
+                redis.await()
+                        .until(
+                                "the initial sync",
+                                () -> String.valueOf(node.execute("INFO", "replication"))
+                                        .contains("master_link_status:up"));
                 node.execute("REPLICAOF", "NO", "ONE"); // keeps the data and accepts writes
 
                 assertThat(node.execute("GET", "cart:42")).isEqualTo("book");

@@ -176,9 +176,12 @@ class RedisCliSubcommandsTest {
                         master.id()))
                 .endsWith("exit 0");
         cluster.await().node(replica).isReplicaOf(master);
-        cluster.await().until("all have heard of it", () -> cluster.nodes().stream()
-                .allMatch(
-                        node -> String.valueOf(node.execute("CLUSTER", "NODES")).contains(replica.id())));
+        cluster.await()
+                .until(
+                        "all have heard of it",
+                        () -> cluster.nodes().stream()
+                                .allMatch(node -> String.valueOf(node.execute("CLUSTER", "NODES"))
+                                        .contains(replica.id())));
 
         assertThat(tool("del-node", replica.id())).endsWith("exit 0");
         assertThat(tool("del-node", master.id())).endsWith("exit 0");

@@ -170,8 +170,9 @@ public final class JdbcHooks {
     static boolean isCalledFrom(List<String> packages) {
         Task task = Task.leave();
         try {
-            return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                    .anyMatch(type -> packages.stream().anyMatch(type::startsWith)));
+            return StackWalker.getInstance()
+                    .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                            .anyMatch(type -> packages.stream().anyMatch(type::startsWith)));
         } finally {
             Task.reenter(task);
         }

@@ -112,9 +112,9 @@ public record ApplicationSpec(
     @Override
     public ApplicationSpec scenario(Class<? extends Scenario> scenario) {
         Constructors.check("scenario", Objects.requireNonNull(scenario, "scenario"));
-        return driver(
-                new Driver("scenario", (loader, instances) -> ((Scenario) Constructors.create(loader.reload(scenario)))
-                        .run(instances)));
+        return driver(new Driver(
+                "scenario",
+                (loader, instances) -> ((Scenario) Constructors.create(loader.reload(scenario))).run(instances)));
     }
 
     /** Returns a copy that runs this test code against the instances. */

@@ -62,8 +62,9 @@ class FailureCheckTest {
 
     @Test
     void shouldRefuseACustomizerThatEnablesTls() {
-        assertThat(failures(UsesTls.class)).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("a customizer calls tls()"));
+        assertThat(failures(UsesTls.class))
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("a customizer calls tls()"));
     }
 
     private static List<Throwable> failures(Class<?> testClass) {

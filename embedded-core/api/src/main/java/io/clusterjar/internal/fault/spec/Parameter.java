@@ -198,15 +198,14 @@ public final class Parameter {
         if (value == null) {
             throw invalid("null", "is not allowed");
         }
-        Object converted =
-                switch (type) {
-                    case SELECTOR -> selector(value);
-                    case DURATION -> TimeLimits.checkMagnitude(name, duration(value));
-                    case INTEGER, NUMBER -> number(value);
-                    case BOOLEAN -> choose(List.of(true, false), value);
-                    case TEXT -> value.toString();
-                    case CHOICE -> choose(choices, value);
-                };
+        Object converted = switch (type) {
+            case SELECTOR -> selector(value);
+            case DURATION -> TimeLimits.checkMagnitude(name, duration(value));
+            case INTEGER, NUMBER -> number(value);
+            case BOOLEAN -> choose(List.of(true, false), value);
+            case TEXT -> value.toString();
+            case CHOICE -> choose(choices, value);
+        };
         if (!range.contains(converted)) {
             throw invalid(format(converted), "must be " + range.text());
         }

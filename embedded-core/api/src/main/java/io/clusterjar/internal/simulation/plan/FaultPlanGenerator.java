@@ -376,12 +376,11 @@ public final class FaultPlanGenerator {
         Moment moment = pick(Moment.values());
         int kind = random.nextInt(4);
         Integer nth = random.nextInt(3) == 0 && kind < 2 ? null : Integer.valueOf(1 + random.nextInt(20));
-        FaultValue fault =
-                switch (kind) {
-                    case 0 -> FaultValue.of(Kind.REQUEST, "nth", nth, "error", pick(ERRORS));
-                    case 1 -> FaultValue.of(Kind.REQUEST, "nth", nth, "delay", randomMillis(1, 2000));
-                    default -> FaultValue.of(Kind.REQUEST, "nth", nth, kind == 2 ? "drop" : "crash", moment);
-                };
+        FaultValue fault = switch (kind) {
+            case 0 -> FaultValue.of(Kind.REQUEST, "nth", nth, "error", pick(ERRORS));
+            case 1 -> FaultValue.of(Kind.REQUEST, "nth", nth, "delay", randomMillis(1, 2000));
+            default -> FaultValue.of(Kind.REQUEST, "nth", nth, kind == 2 ? "drop" : "crash", moment);
+        };
         if (fault.has("crash")) {
             addStop(atMs, lengthMs, node -> fault.with("nodes", node));
         } else {

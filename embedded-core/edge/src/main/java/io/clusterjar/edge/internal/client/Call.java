@@ -34,13 +34,12 @@ record Call(byte[][] command, byte[][] request, int slot, boolean mayWrite, bool
 
     /** Classifies a command, or throws {@link IllegalArgumentException} if the client cannot execute it. */
     static Call of(byte[][] command, CallOptions options, RequestClassifier classifier) {
-        String advice =
-                switch (classifier.classify(command)) {
-                    case NONE -> null;
-                    case PINS, UNPINS -> "Use eval(..) for atomic changes";
-                    case DEPENDS_ON_WRITES -> "Use waitingForReplicas(..) or waitingForFsync()";
-                    case CHANGES_STATE, SETS_METADATA, STREAMS -> "Connect a network client to port()";
-                };
+        String advice = switch (classifier.classify(command)) {
+            case NONE -> null;
+            case PINS, UNPINS -> "Use eval(..) for atomic changes";
+            case DEPENDS_ON_WRITES -> "Use waitingForReplicas(..) or waitingForFsync()";
+            case CHANGES_STATE, SETS_METADATA, STREAMS -> "Connect a network client to port()";
+        };
         if (advice != null) {
             throw new IllegalArgumentException("words[0]=" + nameOf(command)
                     + " needs its own connection, which EdgeClient does not have. " + advice);

@@ -318,8 +318,10 @@ final class ClusterDriver {
         try {
             if (step.kind() == Kind.REPLICATE) {
                 ManagedNode managed = node.managedNode();
-                node.deployment().launcher().lifecycle().runOnNode(managed, () -> managed.redisNode()
-                        .broadcastPong());
+                node.deployment()
+                        .launcher()
+                        .lifecycle()
+                        .runOnNode(managed, () -> managed.redisNode().broadcastPong());
             } else if (step.kind() == Kind.RESET && isSpareReplica(before, seen)) {
                 resizes.forget(seen, List.of(before.self()));
             }

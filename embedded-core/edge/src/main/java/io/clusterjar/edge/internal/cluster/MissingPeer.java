@@ -58,15 +58,14 @@ record MissingPeer(String name, Cause cause, String text) {
     }
 
     Reason reason() {
-        ReasonCode code =
-                switch (cause) {
-                    case UNRESOLVED -> ReasonCode.ADDRESS_UNAVAILABLE;
-                    case UNREACHABLE, LOADING -> ReasonCode.MACHINE_MISSING;
-                    case REJECTED -> ReasonCode.CREDENTIALS;
-                    case ALIAS, OTHER_REPLICAS -> ReasonCode.MISCONFIGURED;
-                    case SPLIT -> ReasonCode.SITE_SPLIT;
-                    case OTHER_SITE, COPY, CONTESTED -> ReasonCode.WRONG_DIRECTORY;
-                };
+        ReasonCode code = switch (cause) {
+            case UNRESOLVED -> ReasonCode.ADDRESS_UNAVAILABLE;
+            case UNREACHABLE, LOADING -> ReasonCode.MACHINE_MISSING;
+            case REJECTED -> ReasonCode.CREDENTIALS;
+            case ALIAS, OTHER_REPLICAS -> ReasonCode.MISCONFIGURED;
+            case SPLIT -> ReasonCode.SITE_SPLIT;
+            case OTHER_SITE, COPY, CONTESTED -> ReasonCode.WRONG_DIRECTORY;
+        };
         return code.because(text);
     }
 }

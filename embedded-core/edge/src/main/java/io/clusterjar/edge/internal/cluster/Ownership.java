@@ -88,9 +88,10 @@ final class Ownership {
                 .toList();
         boolean agreed =
                 owners.size() == seen.owners().stream().filter(seen::ownsSlots).count()
-                        && owners.stream().allMatch(one -> owners.stream()
-                                .noneMatch(other ->
-                                        !other.id().equals(one.id()) && Observation.overlap(one.self(), other.self())));
+                        && owners.stream()
+                                .allMatch(one -> owners.stream()
+                                        .noneMatch(other -> !other.id().equals(one.id())
+                                                && Observation.overlap(one.self(), other.self())));
         return agreed ? owners : List.of();
     }
 

@@ -335,8 +335,10 @@ final class ResizeDriver {
         for (NodeReport owner : owners) {
             transfer.copyDefinitions(new ShardMaster(access, owner), target);
         }
-        NodeReport source = Collections.max(owners, Comparator.comparingInt(owner -> Observation.slotsOf(owner.self())
-                .count()));
+        NodeReport source = Collections.max(
+                owners,
+                Comparator.comparingInt(
+                        owner -> Observation.slotsOf(owner.self()).count()));
         SlotSet slot = new SlotSet();
         slot.set(Math.max(
                 source.self().slots().get(0).first(), movableSlots(source).next(0)));

@@ -88,8 +88,9 @@ record Split(Reason reason, boolean outnumbered) {
     private static Stream<String> traitsOf(List<NodeReport> nodes) {
         return Stream.concat(
                 nodes.stream().flatMap(node -> node.view().stream()).map(entry -> Renaming.stemOf(entry.id())),
-                nodes.stream().filter(node -> node.term() != null).map(node -> Ownership.shardOf(node)
-                        .toString()));
+                nodes.stream()
+                        .filter(node -> node.term() != null)
+                        .map(node -> Ownership.shardOf(node).toString()));
     }
 
     private static List<Address> machinesOf(List<Peer> machines, List<NodeReport> nodes) {

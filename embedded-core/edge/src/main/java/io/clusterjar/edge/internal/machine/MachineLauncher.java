@@ -113,16 +113,15 @@ public final class MachineLauncher {
     }
 
     private static void applyParameter(DeploymentBuilder<?> builder, String name, String value) {
-        String advice =
-                switch (name.toLowerCase(Locale.ROOT)) {
-                    case "appendonly" -> value.equalsIgnoreCase("yes") ? null : "the AOF is always on. Remove it";
-                    case "aclfile" -> "use aclFile(..)";
-                    case "port", "tls-port" -> "use port(..), and tls(..) for TLS";
-                    case "replicaof", "slaveof" -> "use replicaOf(..)";
-                    case "dir" -> "pass the directory to EdgeRedis.builder(..)";
-                    case "cluster-enabled" -> "the options of the builder determine the topology. Remove it";
-                    default -> null;
-                };
+        String advice = switch (name.toLowerCase(Locale.ROOT)) {
+            case "appendonly" -> value.equalsIgnoreCase("yes") ? null : "the AOF is always on. Remove it";
+            case "aclfile" -> "use aclFile(..)";
+            case "port", "tls-port" -> "use port(..), and tls(..) for TLS";
+            case "replicaof", "slaveof" -> "use replicaOf(..)";
+            case "dir" -> "pass the directory to EdgeRedis.builder(..)";
+            case "cluster-enabled" -> "the options of the builder determine the topology. Remove it";
+            default -> null;
+        };
         if (advice != null) {
             throw new IllegalArgumentException(name + "=" + value + ": " + advice);
         }

@@ -211,12 +211,11 @@ public final class HttpPort implements AutoCloseable {
 
     /** HTTP clients retry after 503, but not after 409. */
     private static Response advise(StopAdvice advice) {
-        String status =
-                switch (advice.kind()) {
-                    case SAFE -> "200 OK";
-                    case WAIT -> "503 Service Unavailable";
-                    case UNSAFE -> "409 Conflict";
-                };
+        String status = switch (advice.kind()) {
+            case SAFE -> "200 OK";
+            case WAIT -> "503 Service Unavailable";
+            case UNSAFE -> "409 Conflict";
+        };
         return Response.text(status, SafeText.line(advice.text()));
     }
 

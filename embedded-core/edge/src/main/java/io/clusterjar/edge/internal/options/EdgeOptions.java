@@ -74,10 +74,18 @@ public final class EdgeOptions {
                 "modules",
                 "Modules to load: json, search, bloom, timeseries, vectorset or all.",
                 EdgeOptions::setModules);
-        add("config", PARAMETERS, "config", "Redis parameters.", (b, v) -> v.parameters()
-                .forEach(b::config));
-        add("config-file", PATHS, "configFile", "Files in the format of redis.conf.", (b, v) -> v.files()
-                .forEach(b::configFile));
+        add(
+                "config",
+                PARAMETERS,
+                "config",
+                "Redis parameters.",
+                (b, v) -> v.parameters().forEach(b::config));
+        add(
+                "config-file",
+                PATHS,
+                "configFile",
+                "Files in the format of redis.conf.",
+                (b, v) -> v.files().forEach(b::configFile));
         add("password", SECRET, "password", "Password of the default user.", (b, v) -> b.password(v.text()));
         add(
                 "password-file",

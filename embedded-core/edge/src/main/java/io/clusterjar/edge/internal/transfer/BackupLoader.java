@@ -35,8 +35,9 @@ final class BackupLoader implements LargeValue.Visitor {
         RdbDialect dialect = config.profile().rdbDialect();
         toAll = new RestoreCommands(
                 dialect, (command, database) -> all.forEach(stream -> stream.add(database, command.toArray())));
-        toOwner = new RestoreCommands(dialect, (command, database) -> all.get(masters.ownerOf(command.copy(1)))
-                .add(database, command.toArray()));
+        toOwner = new RestoreCommands(
+                dialect,
+                (command, database) -> all.get(masters.ownerOf(command.copy(1))).add(database, command.toArray()));
     }
 
     /** Loads a file, and waits until all writes are confirmed. {@code request} is {@code WRITE} or {@code FORCE}. */

@@ -132,8 +132,9 @@ class AdministrationTest {
             shard.master.execute("ACL", "SETUSER", "watcher", "on", ">pw", "+replconf", "+cluster|nodes");
             try (LocalClient watcher = shard.master.client("watcher", "pw")) {
                 assertThat(send(watcher, SiteRequest.STATUS.command())).startsWith("ACTIVE");
-                assertThat(changes).allSatisfy(request -> assertThatThrownBy(() -> send(watcher, request))
-                        .hasMessageContaining("NOPERM"));
+                assertThat(changes)
+                        .allSatisfy(request ->
+                                assertThatThrownBy(() -> send(watcher, request)).hasMessageContaining("NOPERM"));
 
                 shard.master.execute("ACL", "SETUSER", "watcher", "+psync");
 

@@ -39,8 +39,12 @@ class InterruptedMigrationTest {
     })
     void shouldServeEveryKeyFromOneMasterAgain(State state, ServerVersion version, boolean powerCut) {
         boolean confirms = state != State.OPEN_TO_NEW_MACHINE; // a master without replicas would not confirm the key
-        try (ResizedSite run = new ResizedSite(1, 4, 3, 1, builder -> SimulatedSite.confirmReplies(builder, confirms)
-                .version(version))) {
+        try (ResizedSite run = new ResizedSite(
+                1,
+                4,
+                3,
+                1,
+                builder -> SimulatedSite.confirmReplies(builder, confirms).version(version))) {
             String key = run.keys.get(0);
             String stayed = "{" + key + "}stayed";
             ClusterNode source = run.site.cluster.masterOf(key);

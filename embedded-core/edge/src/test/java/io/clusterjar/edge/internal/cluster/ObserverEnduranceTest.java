@@ -29,9 +29,10 @@ class ObserverEnduranceTest {
             Observer observer =
                     new Observer(new ClusterSettings(List.of(new Address("127.0.0.1", peer.port())), 1, 0, 0), access);
 
-            new Endurance(directory).assertNoGrowth(peer.counting(1, () -> assertThat(
-                            observer.observe(null).missing())
-                    .hasSize(1)));
+            new Endurance(directory)
+                    .assertNoGrowth(peer.counting(
+                            1,
+                            () -> assertThat(observer.observe(null).missing()).hasSize(1)));
         }
     }
 }

@@ -155,8 +155,9 @@ class ProgressTest {
             assertThat(site.health(machine).isReady()).isEqualTo(!confirmsReplies);
         }
         int faulty = site.machineOf(master);
-        IntStream.range(0, 3).filter(machine -> machine != faulty).forEach(machine -> repairs.get(machine)
-                .run());
+        IntStream.range(0, 3)
+                .filter(machine -> machine != faulty)
+                .forEach(machine -> repairs.get(machine).run());
         site.crash(faulty, CrashMode.PROCESS);
         site.run(10_000);
         site.start(faulty, false);

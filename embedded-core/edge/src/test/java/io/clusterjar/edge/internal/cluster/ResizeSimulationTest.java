@@ -48,8 +48,12 @@ class ResizeSimulationTest {
 
     /** Adds a machine, with the faults against which a rule protects. */
     private static void challenge(InjectedBug rule, boolean broken) {
-        try (ResizedSite run =
-                new ResizedSite(1, 4, 3, 2, builder -> Handles.settings(builder).addCompletion(resolved -> {
+        try (ResizedSite run = new ResizedSite(
+                1,
+                4,
+                3,
+                2,
+                builder -> Handles.settings(builder).addCompletion(resolved -> {
                     if (broken) {
                         resolved.config().inject(rule);
                     }
@@ -151,14 +155,18 @@ class ResizeSimulationTest {
             ServerVersion[] versions = ServerVersion.values();
             confirmsReplies = shape[2] != 1 || seed % 2 != 0;
             int machines = Math.max(shape[0], shape[1]);
-            run = new ResizedSite(seed, machines, shape[0], shape[2], builder -> SimulatedSite.confirmReplies(
-                            builder, confirmsReplies)
-                    .version(
-                            options.nextBoolean()
-                                    ? ServerVersion.REDIS_7_2
-                                    : versions[options.nextInt(versions.length)])
-                    .config("appendfsync", options.nextInt(3) == 0 ? "always" : "everysec")
-                    .config("auto-aof-rewrite-min-size", options.nextBoolean() ? "4kb" : "64mb"));
+            run = new ResizedSite(
+                    seed,
+                    machines,
+                    shape[0],
+                    shape[2],
+                    builder -> SimulatedSite.confirmReplies(builder, confirmsReplies)
+                            .version(
+                                    options.nextBoolean()
+                                            ? ServerVersion.REDIS_7_2
+                                            : versions[options.nextInt(versions.length)])
+                            .config("appendfsync", options.nextInt(3) == 0 ? "always" : "everysec")
+                            .config("auto-aof-rewrite-min-size", options.nextBoolean() ? "4kb" : "64mb"));
             site = run.site;
             random = site.random;
             shards = shape[1];
@@ -293,8 +301,9 @@ class ResizeSimulationTest {
             if (oldCopy != null) {
                 oldCopy.close();
             } else if (site.log.stream().anyMatch(line -> line.contains("returns to its old copy"))
-                    && site.nodes(affectedDisk).stream().anyMatch(node -> site.log.stream()
-                            .anyMatch(line -> line.contains(node.name() + " continues without the")))) {
+                    && site.nodes(affectedDisk).stream()
+                            .anyMatch(node -> site.log.stream()
+                                    .anyMatch(line -> line.contains(node.name() + " continues without the")))) {
                 run.forgetWrites();
             }
         }

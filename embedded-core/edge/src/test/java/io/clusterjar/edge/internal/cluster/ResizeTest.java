@@ -204,8 +204,13 @@ class ResizeTest {
     @Tag("slow")
     @Test
     void shouldReplicateTheRecordWhenItsCommandsAreDisabled() {
-        try (ResizedSite run = new ResizedSite(1, 3, 2, 1, builder -> builder.config("rename-command", "FUNCTION \"\"")
-                .config("rename-command", "FLUSHALL \"\""))) {
+        try (ResizedSite run = new ResizedSite(
+                1,
+                3,
+                2,
+                1,
+                builder ->
+                        builder.config("rename-command", "FUNCTION \"\"").config("rename-command", "FLUSHALL \"\""))) {
             run.addLastMachine();
             run.finish(3, -1);
             run.site.run(2000);

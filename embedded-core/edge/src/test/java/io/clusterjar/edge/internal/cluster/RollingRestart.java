@@ -40,10 +40,15 @@ final class RollingRestart implements AutoCloseable {
 
     /** Forms a site in which a full resync takes about {@code resyncMs}, of which a quarter is the load. */
     RollingRestart(long seed, int replicas, long resyncMs) {
-        site = new SimulatedSite(seed, MACHINES, MACHINES, replicas, false, builder -> builder.config(
-                        "appendfsync", seed % 3 == 0 ? "always" : "everysec")
-                .config("repl-backlog-size", "" + BACKLOG_BYTES)
-                .config("rdb-key-save-delay", "" + resyncMs * 750 / KEYS_PER_SHARD));
+        site = new SimulatedSite(
+                seed,
+                MACHINES,
+                MACHINES,
+                replicas,
+                false,
+                builder -> builder.config("appendfsync", seed % 3 == 0 ? "always" : "everysec")
+                        .config("repl-backlog-size", "" + BACKLOG_BYTES)
+                        .config("rdb-key-save-delay", "" + resyncMs * 750 / KEYS_PER_SHARD));
         clients = new SiteClients(site);
         loadDelayUs = resyncMs * 250 / KEYS_PER_SHARD;
         IntStream.range(0, MACHINES).forEach(machine -> site.start(machine, false));

@@ -46,11 +46,13 @@ final class SimulatedOutbox implements AutoCloseable {
 
     SimulatedOutbox(SimulatedSite site) {
         this.site = site;
-        site.cluster.nodes().forEach(node -> Handles.deployment(site.cluster)
-                .launcher()
-                .lifecycle()
-                .lostEventsOf(node.name())
-                .setListener((count, cause) -> reportedLost += count));
+        site.cluster
+                .nodes()
+                .forEach(node -> Handles.deployment(site.cluster)
+                        .launcher()
+                        .lifecycle()
+                        .lostEventsOf(node.name())
+                        .setListener((count, cause) -> reportedLost += count));
     }
 
     void startForwarder(int machine) {

@@ -67,8 +67,13 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Creates machines that are switched off. The first {@code listed} have each other as peers, the rest all. */
     SimulatedSite(long seed, int machines, int listed, int replicas, ServerVersion version) {
-        this(seed, machines, listed, replicas, false, builder -> builder.version(version)
-                .config("appendfsync", "always"));
+        this(
+                seed,
+                machines,
+                listed,
+                replicas,
+                false,
+                builder -> builder.version(version).config("appendfsync", "always"));
     }
 
     SimulatedSite(
@@ -115,7 +120,12 @@ final class SimulatedSite implements AutoCloseable {
 
     static SimulatedSite formed(int machines, int replicas, ServerVersion version, boolean confirmsReplies) {
         SimulatedSite site = new SimulatedSite(
-                1, machines, machines, replicas, false, builder -> confirmReplies(builder, confirmsReplies)
+                1,
+                machines,
+                machines,
+                replicas,
+                false,
+                builder -> confirmReplies(builder, confirmsReplies)
                         .version(version)
                         .config("appendfsync", "always"));
         IntStream.range(0, machines).forEach(machine -> site.start(machine, false));

@@ -63,8 +63,9 @@ class SiteLostEventsTest {
 
             outbox.stalls = false;
             IntStream.range(0, MACHINES).forEach(outbox::startForwarder);
-            site.cluster.await().until("the queues are empty", () -> outbox.findBacklog()
-                    .isEmpty());
+            site.cluster
+                    .await()
+                    .until("the queues are empty", () -> outbox.findBacklog().isEmpty());
 
             List<String> delivered = outbox.delivered();
             assertThat(delivered).doesNotHaveDuplicates().isSubsetOf(acknowledged);
@@ -74,9 +75,14 @@ class SiteLostEventsTest {
     }
 
     private SimulatedSite start(long seed) {
-        site = new SimulatedSite(seed, MACHINES, MACHINES, 2, false, builder -> Handles.settings(
-                        builder.version(ServerVersion.VALKEY_9_1))
-                .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
+        site = new SimulatedSite(
+                seed,
+                MACHINES,
+                MACHINES,
+                2,
+                false,
+                builder -> Handles.settings(builder.version(ServerVersion.VALKEY_9_1))
+                        .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
         IntStream.range(0, MACHINES).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(MACHINES);
         return site;

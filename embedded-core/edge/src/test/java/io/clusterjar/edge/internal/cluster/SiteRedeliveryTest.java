@@ -77,8 +77,14 @@ class SiteRedeliveryTest {
     }
 
     private static SimulatedSite start(long seed) {
-        SimulatedSite site = new SimulatedSite(seed, MACHINES, MACHINES, 2, false, builder -> Handles.settings(builder)
-                .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
+        SimulatedSite site = new SimulatedSite(
+                seed,
+                MACHINES,
+                MACHINES,
+                2,
+                false,
+                builder -> Handles.settings(builder)
+                        .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
         IntStream.range(0, MACHINES).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(MACHINES);
         return site;
@@ -94,7 +100,8 @@ class SiteRedeliveryTest {
             assertThat(clients.call(1, options, "DECR", key).failure()).isEmpty();
             acknowledged.add(value);
         }
-        site.cluster.await().until("the queues are empty", () -> outbox.findUndelivered()
-                .isEmpty());
+        site.cluster
+                .await()
+                .until("the queues are empty", () -> outbox.findUndelivered().isEmpty());
     }
 }

@@ -62,15 +62,13 @@ final class SiteRegisters {
         public String step(String state, Operation operation) {
             String[] words =
                     Objects.requireNonNullElse(operation.argument(), "GET").split(" ", -1);
-            Effect effect =
-                    switch (Action.valueOf(words[0])) {
-                        case GET -> new Effect(state, state);
-                        case SET -> new Effect(words[1], "OK");
-                        case SETNX -> state.equals(ABSENT) ? new Effect(words[1], "OK") : new Effect(state, ABSENT);
-                        case DEL -> new Effect(ABSENT, state.equals(ABSENT) ? "0" : "1");
-                        case CAS ->
-                            state.equals(words[2]) ? new Effect(words[1], "OK") : new Effect(state, MISMATCH + state);
-                    };
+            Effect effect = switch (Action.valueOf(words[0])) {
+                case GET -> new Effect(state, state);
+                case SET -> new Effect(words[1], "OK");
+                case SETNX -> state.equals(ABSENT) ? new Effect(words[1], "OK") : new Effect(state, ABSENT);
+                case DEL -> new Effect(ABSENT, state.equals(ABSENT) ? "0" : "1");
+                case CAS -> state.equals(words[2]) ? new Effect(words[1], "OK") : new Effect(state, MISMATCH + state);
+            };
             return operation.outcome() != Outcome.OK || effect.reply.equals(operation.value()) ? effect.state : null;
         }
 
@@ -109,21 +107,19 @@ final class SiteRegisters {
     private String call(int machine, Register register, Action action) {
         String value = "v" + values++;
         String name = register.name;
-        String[] command =
-                switch (action) {
-                    case GET -> clients.read("GET", name);
-                    case SET -> new String[] {"SET", name, value};
-                    case SETNX -> new String[] {"SET", name, value, "NX"};
-                    case DEL -> new String[] {"DEL", name};
-                    case CAS -> new String[] {"EVAL", CAS, "1", name, value, register.lastWritten};
-                };
-        String argument =
-                switch (action) {
-                    case GET -> null;
-                    case DEL -> "DEL";
-                    case SET, SETNX -> action + " " + value;
-                    case CAS -> "CAS " + value + " " + register.lastWritten;
-                };
+        String[] command = switch (action) {
+            case GET -> clients.read("GET", name);
+            case SET -> new String[] {"SET", name, value};
+            case SETNX -> new String[] {"SET", name, value, "NX"};
+            case DEL -> new String[] {"DEL", name};
+            case CAS -> new String[] {"EVAL", CAS, "1", name, value, register.lastWritten};
+        };
+        String argument = switch (action) {
+            case GET -> null;
+            case DEL -> "DEL";
+            case SET, SETNX -> action + " " + value;
+            case CAS -> "CAS " + value + " " + register.lastWritten;
+        };
         History.Pending pending = register.history.invoke(
                 "machine-" + machine, action == Action.GET ? Kind.READ : Kind.WRITE, name, argument);
         SiteClients.Result result = clients.call(machine, clients.options(true), command);

@@ -166,9 +166,10 @@ class SiteScenariosTest {
 
             site.acceptDataLoss(0);
 
-            assertThat(site.nodes(0)).allSatisfy(node -> assertThat(node.execute("CLUSTER", "INFO"))
-                    .asString()
-                    .contains("cluster_state:ok"));
+            assertThat(site.nodes(0))
+                    .allSatisfy(node -> assertThat(node.execute("CLUSTER", "INFO"))
+                            .asString()
+                            .contains("cluster_state:ok"));
             workload.checkSafety();
             assertThat(SiteWorkload.KEYS)
                     .allSatisfy(key -> assertThat(workload.write(0, key, false)).isEmpty());

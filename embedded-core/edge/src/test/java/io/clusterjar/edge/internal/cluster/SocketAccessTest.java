@@ -25,9 +25,11 @@ class SocketAccessTest {
             assertThat(access.require(node, "CLIENT", "ID").text()).isEqualTo(id);
 
             access.closeIdle(0);
-            Poll.until("the server has lost the connection", () -> access.require(node, "CLIENT", "LIST", "ID", id)
-                    .text()
-                    .isEmpty());
+            Poll.until(
+                    "the server has lost the connection",
+                    () -> access.require(node, "CLIENT", "LIST", "ID", id)
+                            .text()
+                            .isEmpty());
         }
     }
 }

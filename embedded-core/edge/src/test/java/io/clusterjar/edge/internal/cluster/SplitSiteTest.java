@@ -95,8 +95,9 @@ class SplitSiteTest {
         assertThat(read(others).values()).containsOnly("new");
         assertThat(write(others, "newer")).isEqualTo(KEYS);
         assertThat(others).allMatch(machine -> site.health(machine).isReady());
-        assertThat(backUp(0)).containsOnlyKeys(KEYS).allSatisfy((key, value) -> assertThat(value)
-                .isEqualTo("old"));
+        assertThat(backUp(0))
+                .containsOnlyKeys(KEYS)
+                .allSatisfy((key, value) -> assertThat(value).isEqualTo("old"));
     }
 
     @Test
@@ -224,9 +225,14 @@ class SplitSiteTest {
     }
 
     private void form(int machines, int cut, int replicas, boolean confirms) {
-        site = new SimulatedSite(SEED, machines, machines, replicas, false, builder -> Handles.settings(
-                        builder.version(version).config("appendfsync", "always"))
-                .addCompletion(resolved -> resolved.config().confirmsReplies(confirms)));
+        site = new SimulatedSite(
+                SEED,
+                machines,
+                machines,
+                replicas,
+                false,
+                builder -> Handles.settings(builder.version(version).config("appendfsync", "always"))
+                        .addCompletion(resolved -> resolved.config().confirmsReplies(confirms)));
         cutOff = IntStream.range(0, cut).boxed().toList();
         others = IntStream.range(cut, machines).boxed().toList();
         all().forEach(machine -> site.start(machine, false));

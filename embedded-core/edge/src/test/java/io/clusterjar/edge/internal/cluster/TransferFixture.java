@@ -201,8 +201,9 @@ abstract class TransferFixture {
         Map<String, String> content = contentOf(file());
         assertThat(ChainedWrites.assertExisted(content::get)).isGreaterThanOrEqualTo(acknowledged);
         content.keySet().removeIf(key -> key.startsWith("chain:"));
-        assertThat(content).hasSize(ITEMS).allSatisfy((key, value) -> assertThat(key)
-                .startsWith("item:"));
+        assertThat(content)
+                .hasSize(ITEMS)
+                .allSatisfy((key, value) -> assertThat(key).startsWith("item:"));
     }
 
     void writeRounds(int rounds) {

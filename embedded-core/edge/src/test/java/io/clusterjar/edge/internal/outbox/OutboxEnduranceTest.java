@@ -36,9 +36,10 @@ class OutboxEnduranceTest {
                                     .ca())
                             : upstream);
 
-            new Endurance(directory).firstRound(tls ? 250 : 1000).assertNoGrowth(peer.counting(1, () -> assertThat(
-                            forwarder.attempt())
-                    .isPositive()));
+            new Endurance(directory)
+                    .firstRound(tls ? 250 : 1000)
+                    .assertNoGrowth(peer.counting(
+                            1, () -> assertThat(forwarder.attempt()).isPositive()));
             assertThat(edge.health().reasonCodes()).contains("OUTBOX_UNDELIVERED");
         }
     }

@@ -80,11 +80,15 @@ final class ShardLinks {
 
     /** Runs an action outside the current command, and outside a suspended script. */
     private void later(Runnable action) {
-        engine.env().timers().after(0, () -> engine.nestedCalls().runWhenIdle(() -> {
-            if (!closed) {
-                action.run();
-            }
-        }));
+        engine.env()
+                .timers()
+                .after(
+                        0,
+                        () -> engine.nestedCalls().runWhenIdle(() -> {
+                            if (!closed) {
+                                action.run();
+                            }
+                        }));
     }
 
     /** Drops the connection to a node, so that the next request does not wait behind those without a reply. */

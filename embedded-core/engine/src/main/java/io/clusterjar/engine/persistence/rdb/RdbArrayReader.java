@@ -30,13 +30,12 @@ final class RdbArrayReader {
 
     static byte[] element(RdbInput in) {
         int tag = in.count();
-        byte[] element =
-                switch (tag) {
-                    case ArrayOps.TAG_STRING, ArrayOps.TAG_SHORT_STRING -> in.string();
-                    case ArrayOps.TAG_INTEGER -> Bytes.decimal(in.longLe());
-                    case ArrayOps.TAG_DOUBLE -> ArrayOps.doubleText(in.longLe());
-                    default -> throw in.corrupt("array element with unknown tag " + tag);
-                };
+        byte[] element = switch (tag) {
+            case ArrayOps.TAG_STRING, ArrayOps.TAG_SHORT_STRING -> in.string();
+            case ArrayOps.TAG_INTEGER -> Bytes.decimal(in.longLe());
+            case ArrayOps.TAG_DOUBLE -> ArrayOps.doubleText(in.longLe());
+            default -> throw in.corrupt("array element with unknown tag " + tag);
+        };
         if (tag == ArrayOps.TAG_SHORT_STRING && element.length > ArrayOps.MAX_SHORT_STRING_BYTES) {
             throw in.corrupt("short array element of " + element.length + " bytes");
         }

@@ -79,12 +79,11 @@ enum TwemproxyCommandKind {
         if (kind == null || argCount < kind.minArgs || argCount > kind.maxArgs) {
             return null;
         }
-        boolean valid =
-                switch (kind) {
-                    case MSET -> argCount % 2 == 0;
-                    case SCRIPT -> hasKeys(args);
-                    default -> true;
-                };
+        boolean valid = switch (kind) {
+            case MSET -> argCount % 2 == 0;
+            case SCRIPT -> hasKeys(args);
+            default -> true;
+        };
         return valid && kind.keysFit(args) ? kind : null;
     }
 

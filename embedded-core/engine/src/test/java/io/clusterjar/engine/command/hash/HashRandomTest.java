@@ -68,8 +68,10 @@ class HashRandomTest {
                     }
                 }
                 int fair = samples / FIELDS;
-                assertThat(times).as(request).hasSize(FIELDS).allSatisfy((field, count) -> assertThat(count)
-                        .isBetween(fair / 2, fair * 2));
+                assertThat(times)
+                        .as(request)
+                        .hasSize(FIELDS)
+                        .allSatisfy((field, count) -> assertThat(count).isBetween(fair / 2, fair * 2));
             }
         }
     }

@@ -190,14 +190,13 @@ final class RegexParser {
     /** Consumes the letter of a class such as {@code \d}, or returns null. */
     private @Nullable IntPredicate shorthand() {
         char letter = at < text.length() ? text.charAt(at) : 0;
-        IntPredicate members =
-                switch (letter) {
-                    case 'd', 'D' -> Character::isDigit;
-                    case 'w', 'W' -> Regex::isWord;
-                    case 's', 'S' -> c -> Character.isSpaceChar(c) || (c >= '\t' && c <= '\r') || c == 0x85;
-                    case 'p', 'P' -> throw unsupported("Unicode class \\" + letter);
-                    default -> null;
-                };
+        IntPredicate members = switch (letter) {
+            case 'd', 'D' -> Character::isDigit;
+            case 'w', 'W' -> Regex::isWord;
+            case 's', 'S' -> c -> Character.isSpaceChar(c) || (c >= '\t' && c <= '\r') || c == 0x85;
+            case 'p', 'P' -> throw unsupported("Unicode class \\" + letter);
+            default -> null;
+        };
         if (members == null) {
             return null;
         }

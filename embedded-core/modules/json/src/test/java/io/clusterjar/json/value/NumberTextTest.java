@@ -18,12 +18,11 @@ class NumberTextTest {
     void shouldPrintTheNearestOfTheShortestDecimals() {
         Random random = new Random(1);
         for (int i = 0; i < 6000; i++) {
-            double value =
-                    switch (i % 3) {
-                        case 0 -> Math.abs(Double.longBitsToDouble(random.nextLong()));
-                        case 1 -> random.nextDouble() * Math.pow(10, random.nextInt(32) - 13);
-                        default -> Math.scalb(1.0, i / 3 - 1074);
-                    };
+            double value = switch (i % 3) {
+                case 0 -> Math.abs(Double.longBitsToDouble(random.nextLong()));
+                case 1 -> random.nextDouble() * Math.pow(10, random.nextInt(32) - 13);
+                default -> Math.scalb(1.0, i / 3 - 1074);
+            };
             if (Double.isFinite(value)) {
                 BigDecimal printed = new BigDecimal(NumberText.format(value, ElementType.F64));
                 assertThat(printed).isEqualByComparingTo(shortest(value));

@@ -82,14 +82,13 @@ interface Accumulator {
 
         @Override
         public Datum result() {
-            double result =
-                    switch (statistic) {
-                        case SUM -> count == 0 ? Double.NaN : sum;
-                        case MIN -> min;
-                        case MAX -> max;
-                        case AVG -> sum / count;
-                        case STDDEV -> count < 2 ? 0 : Math.sqrt(squaredDeviations / (count - 1));
-                    };
+            double result = switch (statistic) {
+                case SUM -> count == 0 ? Double.NaN : sum;
+                case MIN -> min;
+                case MAX -> max;
+                case AVG -> sum / count;
+                case STDDEV -> count < 2 ? 0 : Math.sqrt(squaredDeviations / (count - 1));
+            };
             // The sign of a computed NaN depends on the processor.
             return Datum.of(Double.isNaN(result) ? Double.NaN : result);
         }

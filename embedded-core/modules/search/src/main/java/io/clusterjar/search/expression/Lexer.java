@@ -57,11 +57,10 @@ final class Lexer {
     }
 
     void advance() {
-        boolean afterOperand =
-                switch (kind) {
-                    case NUMBER, STRING, PROPERTY, SYMBOL, CLOSE -> true;
-                    default -> false;
-                };
+        boolean afterOperand = switch (kind) {
+            case NUMBER, STRING, PROPERTY, SYMBOL, CLOSE -> true;
+            default -> false;
+        };
         operator = null;
         while (position < source.length()) {
             int start = position;

@@ -104,12 +104,11 @@ final class Columns {
 
     /** As in Redis, a loaded field of the same name hides the text score, and the other scores hide the field. */
     private static void put(Map<String, Datum> fields, String name, Score score, Scores scores) {
-        Double value =
-                switch (score) {
-                    case TEXT -> fields.containsKey(name) ? null : scores.text();
-                    case VECTOR -> scores.vector();
-                    case FUSED -> Double.valueOf(scores.fused());
-                };
+        Double value = switch (score) {
+            case TEXT -> fields.containsKey(name) ? null : scores.text();
+            case VECTOR -> scores.vector();
+            case FUSED -> Double.valueOf(scores.fused());
+        };
         if (value != null) {
             fields.put(name, Datum.of(value.doubleValue()));
         }

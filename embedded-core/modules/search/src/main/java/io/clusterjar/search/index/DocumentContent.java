@@ -124,12 +124,11 @@ final class DocumentContent {
     }
 
     private void readValues(Field field) {
-        boolean isPresent =
-                switch (field.type()) {
-                    case NUMERIC -> readNumbers(field);
-                    case VECTOR -> readVectors(field);
-                    case TEXT, TAG, GEO, GEOSHAPE -> readStrings(field);
-                };
+        boolean isPresent = switch (field.type()) {
+            case NUMERIC -> readNumbers(field);
+            case VECTOR -> readVectors(field);
+            case TEXT, TAG, GEO, GEOSHAPE -> readStrings(field);
+        };
         if (!isPresent && field.has(FieldOption.INDEXMISSING)) {
             additions.add(index.data(field)::addMissing);
         }

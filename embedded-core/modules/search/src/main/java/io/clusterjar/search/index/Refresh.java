@@ -43,8 +43,10 @@ final class Refresh {
 
     /** Selects the documents that have one of the fields, or all if the absence of one is indexed. */
     static Refresh ofFields(Index index, List<Field> fields) {
-        return new Refresh(index, List.of(index::documents), source -> fields.stream()
-                .anyMatch(field -> field.has(FieldOption.INDEXMISSING) || source.has(field)));
+        return new Refresh(
+                index,
+                List.of(index::documents),
+                source -> fields.stream().anyMatch(field -> field.has(FieldOption.INDEXMISSING) || source.has(field)));
     }
 
     private long candidateCount() {

@@ -64,13 +64,12 @@ final class Lexer {
     /** Returns the token at the current position, or skips one character and returns null. */
     private @Nullable Lexeme scan() {
         char c = query.charAt(at);
-        Lexeme found =
-                switch (c) {
-                    case '@' -> wordEnd(at + 1) == NONE ? null : named(Kind.FIELD);
-                    case '*' -> affix(at + 1, true);
-                    case '=' -> charAt(at + 1) == '>' ? arrow() : null;
-                    default -> value();
-                };
+        Lexeme found = switch (c) {
+            case '@' -> wordEnd(at + 1) == NONE ? null : named(Kind.FIELD);
+            case '*' -> affix(at + 1, true);
+            case '=' -> charAt(at + 1) == '>' ? arrow() : null;
+            default -> value();
+        };
         if (found != null) {
             return found;
         }

@@ -123,19 +123,17 @@ final class TermMatchers {
                 && text.length() < index.config().minPrefix()) {
             return List.of();
         }
-        Predicate<String> fits =
-                switch (pattern.form()) {
-                    case PREFIX -> term -> true;
-                    case SUFFIX -> term -> term.endsWith(text);
-                    case INFIX -> term -> term.contains(text);
-                    case WILDCARD -> new WildcardPattern(text)::matches;
-                };
-        String prefix =
-                switch (pattern.form()) {
-                    case PREFIX -> text;
-                    case SUFFIX, INFIX -> "";
-                    case WILDCARD -> WildcardPattern.literalPrefix(text);
-                };
+        Predicate<String> fits = switch (pattern.form()) {
+            case PREFIX -> term -> true;
+            case SUFFIX -> term -> term.endsWith(text);
+            case INFIX -> term -> term.contains(text);
+            case WILDCARD -> new WildcardPattern(text)::matches;
+        };
+        String prefix = switch (pattern.form()) {
+            case PREFIX -> text;
+            case SUFFIX, INFIX -> "";
+            case WILDCARD -> WildcardPattern.literalPrefix(text);
+        };
         boolean isAnchored = pattern.form() == Pattern.Form.PREFIX || pattern.form() == Pattern.Form.SUFFIX;
         return scan(dictionary, prefix, term -> {
             budget.spend((isAnchored ? 1L : term.length()) * text.length() / COMPARED_BYTES_PER_UNIT);

@@ -121,12 +121,11 @@ final class WordParser {
         if (token.is(Kind.PATTERN)) {
             return new Node(new Pattern(Pattern.Form.WILDCARD, keepsCase ? text : Terms.lowerCase(text)));
         }
-        Pattern.Form form =
-                switch (token.kind()) {
-                    case PREFIX -> Pattern.Form.PREFIX;
-                    case SUFFIX -> Pattern.Form.SUFFIX;
-                    default -> Pattern.Form.INFIX;
-                };
+        Pattern.Form form = switch (token.kind()) {
+            case PREFIX -> Pattern.Form.PREFIX;
+            case SUFFIX -> Pattern.Form.SUFFIX;
+            default -> Pattern.Form.INFIX;
+        };
         return new Node(new Pattern(form, normalize(text, keepsCase)));
     }
 

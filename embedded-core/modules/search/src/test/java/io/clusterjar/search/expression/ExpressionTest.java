@@ -90,11 +90,13 @@ class ExpressionTest {
     @Test
     void shouldDistinguishAnAbsentPropertyFromOtherFailures() {
         assertThatThrownBy(() -> Expression.parse("@absent > 1").evaluate(ROW::get))
-                .isInstanceOfSatisfying(ExpressionException.class, e -> assertThat(e.isMissingProperty())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        ExpressionException.class,
+                        e -> assertThat(e.isMissingProperty()).isTrue());
         assertThatThrownBy(() -> Expression.parse("@s + 1").evaluate(ROW::get))
-                .isInstanceOfSatisfying(ExpressionException.class, e -> assertThat(e.isMissingProperty())
-                        .isFalse());
+                .isInstanceOfSatisfying(
+                        ExpressionException.class,
+                        e -> assertThat(e.isMissingProperty()).isFalse());
     }
 
     @Test

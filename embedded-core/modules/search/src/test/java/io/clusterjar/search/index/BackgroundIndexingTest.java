@@ -176,8 +176,10 @@ class BackgroundIndexingTest {
             redis.reset();
             startIndexing(redis.initialMaster());
 
-            redis.await().until("the scan", () -> info(redis.initialMaster(), "indexing")
-                    .equals("0"));
+            redis.await()
+                    .until(
+                            "the scan",
+                            () -> info(redis.initialMaster(), "indexing").equals("0"));
         }
     }
 

@@ -80,11 +80,13 @@ class BruteForceTest {
             case 0 -> new Condition("-(" + first.query() + ")", first.test().negate());
             case 1 -> new Condition(join(parts.subList(0, 2), " ~"), first.test());
             case 2, 3 ->
-                new Condition(join(parts, "|"), row -> parts.stream()
-                        .anyMatch(part -> part.test().test(row)));
+                new Condition(
+                        join(parts, "|"),
+                        row -> parts.stream().anyMatch(part -> part.test().test(row)));
             default ->
-                new Condition(join(parts, " "), row -> parts.stream()
-                        .allMatch(part -> part.test().test(row)));
+                new Condition(
+                        join(parts, " "),
+                        row -> parts.stream().allMatch(part -> part.test().test(row)));
         };
     }
 

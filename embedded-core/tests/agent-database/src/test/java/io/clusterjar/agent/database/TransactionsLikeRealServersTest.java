@@ -35,9 +35,10 @@ class TransactionsLikeRealServersTest {
 
     private static Stream<DynamicTest> simulate(String server, ApplicationWorkload player) throws IOException {
         return SqlCase.load(server).stream()
-                .map(each -> DynamicTest.dynamicTest(server + ": " + each.title(), () -> assertThat(
-                                Warnings.of(player.property("case", each.text())))
-                        .hasSize(each.differences())));
+                .map(each -> DynamicTest.dynamicTest(
+                        server + ": " + each.title(),
+                        () -> assertThat(Warnings.of(player.property("case", each.text())))
+                                .hasSize(each.differences())));
     }
 
     @ParameterizedTest

@@ -97,17 +97,16 @@ final class Contents {
 
     private static String describe(Client client, String key) {
         String type = text(call(client, "TYPE", key));
-        String value =
-                switch (type) {
-                    case "string" -> text(call(client, "GET", key));
-                    case "list" -> text(call(client, "LRANGE", key, "0", "-1"));
-                    case "set" -> text(sorted(call(client, "SMEMBERS", key)));
-                    case "hash" -> text(sorted(pairs(call(client, "HGETALL", key))));
-                    case "zset" -> text(call(client, "ZRANGE", key, "0", "-1", "WITHSCORES"));
-                    case "stream" -> text(persistent(call(client, "XINFO", "STREAM", key, "FULL", "COUNT", "0")));
-                    case "array" -> text(call(client, "ARSCAN", key, "0", Long.toString(Long.MAX_VALUE)));
-                    default -> throw new AssertionError("Unknown type " + type + " of key " + key);
-                };
+        String value = switch (type) {
+            case "string" -> text(call(client, "GET", key));
+            case "list" -> text(call(client, "LRANGE", key, "0", "-1"));
+            case "set" -> text(sorted(call(client, "SMEMBERS", key)));
+            case "hash" -> text(sorted(pairs(call(client, "HGETALL", key))));
+            case "zset" -> text(call(client, "ZRANGE", key, "0", "-1", "WITHSCORES"));
+            case "stream" -> text(persistent(call(client, "XINFO", "STREAM", key, "FULL", "COUNT", "0")));
+            case "array" -> text(call(client, "ARSCAN", key, "0", Long.toString(Long.MAX_VALUE)));
+            default -> throw new AssertionError("Unknown type " + type + " of key " + key);
+        };
         // The encoding of a string is not stored. It depends on the last command that wrote the string.
         String encoding = type.equals("string") ? "" : "/" + text(call(client, "OBJECT", "ENCODING", key));
         return type + encoding + " expires=" + call(client, "PEXPIRETIME", key) + " [" + abbreviate(value) + "]";

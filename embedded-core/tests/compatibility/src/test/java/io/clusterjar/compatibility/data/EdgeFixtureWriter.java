@@ -89,9 +89,12 @@ final class EdgeFixtureWriter {
             writeBase(tag -> node(edge));
             if (fixture == EdgeFixture.MACHINE) {
                 edge.client().execute("BGREWRITEAOF");
-                EdgeHandles.deployment(edge).await().until("the AOF is rewritten", () -> String.valueOf(
-                                edge.client().execute("INFO", "persistence"))
-                        .contains("aof_rewrite_in_progress:0"));
+                EdgeHandles.deployment(edge)
+                        .await()
+                        .until(
+                                "the AOF is rewritten",
+                                () -> String.valueOf(edge.client().execute("INFO", "persistence"))
+                                        .contains("aof_rewrite_in_progress:0"));
             }
         }
         try (EdgeRedis edge = fixture.machine(data).start()) {
@@ -214,8 +217,11 @@ final class EdgeFixtureWriter {
 
     private static void awaitHealth(List<EdgeRedis> machines) {
         RedisDeployment any = EdgeHandles.deployment(machines.get(0));
-        any.await().until("the site is healthy", () -> machines.stream()
-                .allMatch(machine -> machine.health().reasons().isEmpty()));
+        any.await()
+                .until(
+                        "the site is healthy",
+                        () -> machines.stream()
+                                .allMatch(machine -> machine.health().reasons().isEmpty()));
     }
 
     /** Queues half of the events before the resize, so that some move with their slots. */

@@ -79,8 +79,9 @@ final class Site implements AutoCloseable {
     void growAndShrink() throws IOException {
         try (EdgeRedis spare = start(SPARE, MACHINES + 1)) {
             machines.get(0).addMachine(peer(SPARE));
-            EdgeHandles.deployment(spare).await().until("the spare machine is ready", () -> spare.health()
-                    .isReady());
+            EdgeHandles.deployment(spare)
+                    .await()
+                    .until("the spare machine is ready", () -> spare.health().isReady());
             machines.get(0).removeMachine(peer(SPARE));
         }
         try (Stream<Path> files = Files.walk(directory.resolve(name(SPARE)))) {

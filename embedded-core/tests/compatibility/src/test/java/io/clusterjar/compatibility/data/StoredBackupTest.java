@@ -55,9 +55,11 @@ class StoredBackupTest {
         Archives.extract(EdgeFixture.UNFINISHED.archive(release, ending), directory);
 
         try (EdgeRedis edge = EdgeFixture.UNFINISHED.machine(directory).start()) {
-            EdgeHandles.deployment(edge).await().until("health reports the restore", () -> edge.health()
-                    .reasonCodes()
-                    .contains("RESTORE_UNFINISHED"));
+            EdgeHandles.deployment(edge)
+                    .await()
+                    .until(
+                            "health reports the restore",
+                            () -> edge.health().reasonCodes().contains("RESTORE_UNFINISHED"));
 
             assertThat(edge.health().reasons().toString())
                     .contains(

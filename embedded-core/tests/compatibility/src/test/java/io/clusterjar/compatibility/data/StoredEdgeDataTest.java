@@ -108,8 +108,9 @@ class StoredEdgeDataTest {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
                 EdgeRedis edge = builder.replicaOf(Upstream.at("127.0.0.1", central.port()))
                         .start()) {
-            central.await().untilAsserted(() -> assertThat(edge.health().reasons())
-                    .anyMatch(reason -> reason.contains("-own.rdb")));
+            central.await()
+                    .untilAsserted(
+                            () -> assertThat(edge.health().reasons()).anyMatch(reason -> reason.contains("-own.rdb")));
         }
     }
 

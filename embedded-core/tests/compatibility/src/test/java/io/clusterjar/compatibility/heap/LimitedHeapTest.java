@@ -45,10 +45,11 @@ class LimitedHeapTest {
     Path directory;
 
     static Stream<Arguments> cases() {
-        return SeededData.shapes().flatMap(shape -> Stream.of(Storage.values())
-                .filter(storage ->
-                        (shape + "-" + storage).matches(System.getProperty("clusterjar.test.heap.cases", ".*")))
-                .map(storage -> Arguments.of(shape, storage)));
+        return SeededData.shapes()
+                .flatMap(shape -> Stream.of(Storage.values())
+                        .filter(storage ->
+                                (shape + "-" + storage).matches(System.getProperty("clusterjar.test.heap.cases", ".*")))
+                        .map(storage -> Arguments.of(shape, storage)));
     }
 
     private Machines machines(Storage storage) {

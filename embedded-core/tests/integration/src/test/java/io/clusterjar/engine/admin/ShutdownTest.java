@@ -71,8 +71,11 @@ class ShutdownTest {
             redis.node(1).pause();
             client.call("SET", "k", "v");
             client.send("SHUTDOWN".getBytes());
-            redis.await().until("it waits", () -> String.valueOf(redis.node(0).execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            redis.await()
+                    .until(
+                            "it waits",
+                            () -> String.valueOf(redis.node(0).execute("INFO", "clients"))
+                                    .contains("blocked_clients:1"));
             redis.reset();
             assertThat(new String(client.read())).isEqualTo("-ERR Errors trying to SHUTDOWN. Check logs.\r\n");
             assertThat(String.valueOf(redis.node(0).execute("INFO", "clients"))).contains("blocked_clients:0");

@@ -217,10 +217,14 @@ final class MixedCluster implements AutoCloseable {
     /** Waits until all surviving nodes see three masters and report {@code cluster_state:ok}. */
     void awaitSuccessorOf(Peer dead) {
         nodeTimeout(NODE_TIMEOUT, peer -> peer != dead);
-        embedded.await().atMost(TIMEOUT).until("another master serves", () -> peers.stream()
-                .filter(peer -> peer != dead)
-                .allMatch(peer -> peer.call("CLUSTER", "INFO").contains("cluster_state:ok")
-                        && hasSuccessor(peer.call("CLUSTER", "NODES"))));
+        embedded.await()
+                .atMost(TIMEOUT)
+                .until(
+                        "another master serves",
+                        () -> peers.stream()
+                                .filter(peer -> peer != dead)
+                                .allMatch(peer -> peer.call("CLUSTER", "INFO").contains("cluster_state:ok")
+                                        && hasSuccessor(peer.call("CLUSTER", "NODES"))));
         nodeTimeout(LONG_NODE_TIMEOUT, peer -> peer != dead);
     }
 

@@ -59,8 +59,12 @@ class OpenBusTest {
             local.await().clusterOk();
             remote.await().clusterOk();
 
-            remote.await().until("all know the master here", () -> remote.nodes().stream()
-                    .allMatch(node -> Handles.server(node).knows(local.node(0).id())));
+            remote.await()
+                    .until(
+                            "all know the master here",
+                            () -> remote.nodes().stream()
+                                    .allMatch(node -> Handles.server(node)
+                                            .knows(local.node(0).id())));
             remote.node(1).execute("CLUSTER", "REPLICATE", local.node(0).id());
             local.node(0).client().set("k2", "follows"); // slot 449
             remote.await().until("the write has crossed", () -> remote.node(1).keyCount() == 1);
@@ -125,8 +129,10 @@ class OpenBusTest {
             join(nodes.node(0), nodes.node(1), nodes.node(2));
             nodes.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             nodes.await().fastForward().clusterOk();
-            nodes.await().until("node-3 knows the master", () -> Handles.server(nodes.node(2))
-                    .knows(ids.get(0)));
+            nodes.await()
+                    .until(
+                            "node-3 knows the master",
+                            () -> Handles.server(nodes.node(2)).knows(ids.get(0)));
             nodes.node(2).execute("CLUSTER", "REPLICATE", ids.get(0));
             nodes.client().set("k", "v");
             Object shard = nodes.node(0).execute("CLUSTER", "MYSHARDID");

@@ -84,10 +84,13 @@ class OpenSlotFailoverTest {
 
     /** Waits until the source has learned that {@code winner} is a master. */
     private static ClusterNode awaitPromotion(EmbeddedCluster cluster, ClusterNode winner) {
-        cluster.await().fastForward().until("the source lists the winner as a master", () -> String.valueOf(
-                        cluster.node(0).execute("CLUSTER", "NODES"))
-                .lines()
-                .anyMatch(line -> line.startsWith(winner.id()) && line.contains(" master")));
+        cluster.await()
+                .fastForward()
+                .until(
+                        "the source lists the winner as a master",
+                        () -> String.valueOf(cluster.node(0).execute("CLUSTER", "NODES"))
+                                .lines()
+                                .anyMatch(line -> line.startsWith(winner.id()) && line.contains(" master")));
         return winner;
     }
 

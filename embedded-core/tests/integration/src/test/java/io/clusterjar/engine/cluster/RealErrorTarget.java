@@ -56,25 +56,34 @@ final class RealErrorTarget extends ErrorTarget {
                 call(i, "CLUSTER", "MEET", "127.0.0.1", Integer.toString(port(other)));
             }
         }
-        await("all know all", () -> everyNode("CLUSTER", "NODES")
-                .allMatch(nodes -> !nodes.contains("handshake")
-                        && nodes.lines()
-                                        .filter(line -> line.contains("connected"))
-                                        .count()
-                                == NODES));
+        await(
+                "all know all",
+                () -> everyNode("CLUSTER", "NODES")
+                        .allMatch(nodes -> !nodes.contains("handshake")
+                                && nodes.lines()
+                                                .filter(line -> line.contains("connected"))
+                                                .count()
+                                        == NODES));
         for (int i = shares.length; i < NODES; i++) {
             call(i, "CLUSTER", "REPLICATE", ids.get(i - shares.length));
         }
         nodeTimeout(2000); // Speeds up gossip: nodes ping every half timeout.
-        await("cluster_state:ok", () -> everyNode("CLUSTER", "INFO")
-                .allMatch(info -> info.contains("cluster_state:ok")));
-        await("replicas known", () -> everyNode("CLUSTER", "NODES")
-                .allMatch(nodes ->
-                        nodes.lines().filter(line -> line.contains("slave")).count() == NODES - shares.length));
+        await(
+                "cluster_state:ok",
+                () -> everyNode("CLUSTER", "INFO").allMatch(info -> info.contains("cluster_state:ok")));
+        await(
+                "replicas known",
+                () -> everyNode("CLUSTER", "NODES")
+                        .allMatch(nodes -> nodes.lines()
+                                        .filter(line -> line.contains("slave"))
+                                        .count()
+                                == NODES - shares.length));
         nodeTimeout(LONG_NODE_TIMEOUT_MS);
-        await("links up", () -> everyNode("INFO", "replication")
-                .skip(shares.length)
-                .allMatch(info -> info.contains("master_link_status:up")));
+        await(
+                "links up",
+                () -> everyNode("INFO", "replication")
+                        .skip(shares.length)
+                        .allMatch(info -> info.contains("master_link_status:up")));
     }
 
     private void nodeTimeout(int ms) {

@@ -145,11 +145,12 @@ final class ScenarioDriver {
 
     /** Replaces node IDs and addresses with their names. */
     String withNames(String text) {
-        String named = ID.matcher(text).replaceAll(id -> idsByName.entrySet().stream()
-                .filter(entry -> entry.getValue().equals(id.group()))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse("@unknown"));
+        String named = ID.matcher(text)
+                .replaceAll(id -> idsByName.entrySet().stream()
+                        .filter(entry -> entry.getValue().equals(id.group()))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse("@unknown"));
         for (int node = 0; node < ScenarioNodes.COUNT; node++) {
             Address address = nodes.address(node);
             named = named.replace(address.host() + ":" + address.port(), "%" + node);

@@ -158,8 +158,9 @@ final class ScenarioGenerator implements Iterator<String> {
         return views.get(node).stream()
                 .map(NodeEntry::name)
                 .filter(name -> allRunning() && name.startsWith("@old"))
-                .filter(name -> views.values().stream().flatMap(List::stream).noneMatch(entry -> entry.master()
-                        .equals(name)))
+                .filter(name -> views.values().stream()
+                        .flatMap(List::stream)
+                        .noneMatch(entry -> entry.master().equals(name)))
                 .map(name -> node + " CLUSTER FORGET " + name)
                 .toList();
     }

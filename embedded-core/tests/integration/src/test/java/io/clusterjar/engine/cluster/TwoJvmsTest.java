@@ -94,13 +94,20 @@ class TwoJvmsTest {
                     .skip(1)
                     .findFirst()
                     .orElseThrow();
-            local.await().until("all know each other", () -> local.nodes().stream()
-                    .allMatch(node -> Handles.server(node).knows(master)
-                            && node.execute("CLUSTER", "INFO").toString().contains("cluster_known_nodes:6")));
+            local.await()
+                    .until(
+                            "all know each other",
+                            () -> local.nodes().stream()
+                                    .allMatch(node -> Handles.server(node).knows(master)
+                                            && node.execute("CLUSTER", "INFO")
+                                                    .toString()
+                                                    .contains("cluster_known_nodes:6")));
             replica.execute("CLUSTER", "REPLICATE", master);
             call(remotePorts[1], "CLUSTER REPLICATE " + local.node(0).id());
-            local.await().until("the other JVM serves", () -> call(remotePorts[0], "CLUSTER INFO")
-                    .contains("state:ok"));
+            local.await()
+                    .until(
+                            "the other JVM serves",
+                            () -> call(remotePorts[0], "CLUSTER INFO").contains("state:ok"));
             // Until then a candidate could send a stale config epoch and get no votes, as in Redis.
             local.await().until("all agree about the epochs of masters", () -> {
                 Set<String> epochs = epochs(call(remotePorts[0], "CLUSTER NODES"));
@@ -114,8 +121,10 @@ class TwoJvmsTest {
                                         epochs(node.execute("CLUSTER", "NODES").toString())));
             });
             // slot 12706
-            local.await().until("the other JVM takes it", () -> call(remotePorts[0], "SET {k1}a kept")
-                    .equals("+OK\r\n"));
+            local.await()
+                    .until(
+                            "the other JVM takes it",
+                            () -> call(remotePorts[0], "SET {k1}a kept").equals("+OK\r\n"));
             local.await().until("the write has crossed", () -> replica.keyCount() == 1);
 
             replica.execute("CONFIG", "SET", "cluster-replica-no-failover", "no");

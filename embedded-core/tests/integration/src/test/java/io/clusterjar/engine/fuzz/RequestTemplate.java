@@ -130,13 +130,12 @@ final class RequestTemplate {
         }
         String end = tokens[at++];
         return (args, random, bindings) -> {
-            int times =
-                    switch (end) {
-                        case ")?" -> random.nextInt(2);
-                        case ")++" -> 1 + random.nextInt(VERY_MANY);
-                        case ")+" -> 1 + random.nextInt(random.nextInt(MANY_ONE_IN) == 0 ? MANY : FEW);
-                        default -> 1;
-                    };
+            int times = switch (end) {
+                case ")?" -> random.nextInt(2);
+                case ")++" -> 1 + random.nextInt(VERY_MANY);
+                case ")+" -> 1 + random.nextInt(random.nextInt(MANY_ONE_IN) == 0 ? MANY : FEW);
+                default -> 1;
+            };
             for (int i = 0; i < times; i++) {
                 choices.get(random.nextInt(choices.size())).forEach(part -> part.add(args, random, bindings));
             }

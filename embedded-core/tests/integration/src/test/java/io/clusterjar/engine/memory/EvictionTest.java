@@ -183,9 +183,10 @@ class EvictionTest {
             for (int i = 0; i < 30_000; i++) {
                 master.execute("SET", "key:" + i, "x".repeat(200));
             }
-            redis.await().until("the replica has the same keys", () -> redis.node(1)
-                    .execute("DBSIZE")
-                    .equals(master.execute("DBSIZE")));
+            redis.await()
+                    .until(
+                            "the replica has the same keys",
+                            () -> redis.node(1).execute("DBSIZE").equals(master.execute("DBSIZE")));
             assertThat(info(redis.node(1), "evicted_keys")).isZero();
             assertThat((Long) master.execute("DBSIZE")).isLessThan(20_000);
         }
@@ -212,9 +213,12 @@ class EvictionTest {
             assertThat(Bytes.text(reply.join())).isEqualTo(":8000\r\n");
             other.call("PING");
             assertThat(info(redis.node(0), "evicted_keys")).isPositive();
-            redis.await().until("the replica has the same keys", () -> redis.node(1)
-                    .execute("DEBUG", "DIGEST")
-                    .equals(redis.node(0).execute("DEBUG", "DIGEST")));
+            redis.await()
+                    .until(
+                            "the replica has the same keys",
+                            () -> redis.node(1)
+                                    .execute("DEBUG", "DIGEST")
+                                    .equals(redis.node(0).execute("DEBUG", "DIGEST")));
         }
     }
 

@@ -32,8 +32,10 @@ final class SmallHeapApplication {
             redis.await().replicated();
             print("saved", reply(master, "SAVE"));
             print("begun", reply(master, "BGSAVE"));
-            redis.await().until("the save ends", () -> info(master, "rdb_bgsave_in_progress")
-                    .equals("0"));
+            redis.await()
+                    .until(
+                            "the save ends",
+                            () -> info(master, "rdb_bgsave_in_progress").equals("0"));
             print("ended", info(master, "rdb_last_bgsave_status"));
             replica.restart(); // It restarts empty and needs a full resync.
             replica.execute("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));

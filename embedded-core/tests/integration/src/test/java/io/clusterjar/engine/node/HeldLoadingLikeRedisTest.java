@@ -68,8 +68,9 @@ class HeldLoadingLikeRedisTest {
                         : List.of("--replicaof", master.host(), Integer.toString(master.port())));
         try (RealRedis real = RealRedis.start(options.toArray(String[]::new));
                 RespClient client = real.connect()) {
-            master.deployment().await().until("redis-server is loading", () -> client.call("PING")
-                    .startsWith("-LOADING"));
+            master.deployment()
+                    .await()
+                    .until("redis-server is loading", () -> client.call("PING").startsWith("-LOADING"));
             return observe(client);
         }
     }

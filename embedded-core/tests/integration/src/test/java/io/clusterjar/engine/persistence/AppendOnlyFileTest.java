@@ -416,8 +416,11 @@ class AppendOnlyFileTest {
         try (EmbeddedRedis redis = withAof("always").directory(directory).start()) {
             redis.initialMaster().execute("SET", "k", "v");
             redis.initialMaster().execute("BGREWRITEAOF");
-            redis.await().until("the log is rewritten", () -> info(redis.initialMaster(), "aof_rewrite_in_progress")
-                    .equals("0"));
+            redis.await()
+                    .until(
+                            "the log is rewritten",
+                            () -> info(redis.initialMaster(), "aof_rewrite_in_progress")
+                                    .equals("0"));
         }
         Path folder = directory.resolve("node-1").resolve("appendonlydir");
         try (Stream<Path> files = Files.list(folder)) {

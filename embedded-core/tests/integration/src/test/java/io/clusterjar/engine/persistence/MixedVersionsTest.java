@@ -66,13 +66,17 @@ class MixedVersionsTest {
     }
 
     private static void awaitLinked(ClusterNode replica) {
-        replica.deployment().await().atMost(TIMEOUT).until("the link is up", () -> info(replica)
-                .contains("master_link_status:up"));
+        replica.deployment()
+                .await()
+                .atMost(TIMEOUT)
+                .until("the link is up", () -> info(replica).contains("master_link_status:up"));
     }
 
     private void awaitLog(ClusterNode node, String... texts) {
-        node.deployment().await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warnings.toString())
-                .contains(texts));
+        node.deployment()
+                .await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(warnings.toString()).contains(texts));
     }
 
     /** The Redis 7.2 profile reads RDB 12, which the real server does not. */

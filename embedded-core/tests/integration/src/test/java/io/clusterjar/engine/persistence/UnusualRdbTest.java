@@ -180,8 +180,11 @@ class UnusualRdbTest {
                 assertThat(node.execute("XDEL", "k", id)).isEqualTo(1L);
                 Object entries = node.execute("XRANGE", "k", "-", "+");
                 node.execute("BGREWRITEAOF");
-                redis.await().until("the rewrite ends", () -> String.valueOf(node.execute("INFO", "persistence"))
-                        .contains("aof_rewrite_in_progress:0"));
+                redis.await()
+                        .until(
+                                "the rewrite ends",
+                                () -> String.valueOf(node.execute("INFO", "persistence"))
+                                        .contains("aof_rewrite_in_progress:0"));
                 node.restart();
                 assertThat(node.execute("TYPE", "k")).isEqualTo("stream");
                 assertThat(node.execute("XRANGE", "k", "-", "+")).isEqualTo(entries);

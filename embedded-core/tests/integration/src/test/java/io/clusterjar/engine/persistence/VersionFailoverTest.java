@@ -96,7 +96,8 @@ class VersionFailoverTest {
     }
 
     private static void await(EmbeddedCluster cluster, RespClient client, String text, String... request) {
-        cluster.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.call(request))
-                .contains(text));
+        cluster.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(client.call(request)).contains(text));
     }
 }

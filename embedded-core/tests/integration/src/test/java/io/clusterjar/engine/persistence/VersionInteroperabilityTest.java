@@ -89,8 +89,10 @@ class VersionInteroperabilityTest {
     }
 
     private void awaitInfo(RespClient client, String... lines) {
-        deployment.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.call("INFO"))
-                .contains(lines));
+        deployment
+                .await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(client.call("INFO")).contains(lines));
     }
 
     @Test

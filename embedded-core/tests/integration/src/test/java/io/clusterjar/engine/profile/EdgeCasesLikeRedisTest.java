@@ -230,8 +230,8 @@ class EdgeCasesLikeRedisTest {
 
     /** Sends one request per line to both servers. Line breaks in the replies become spaces. */
     private void compare(String requests, UnaryOperator<String> normalise) {
-        SoftAssertions.assertSoftly(
-                softly -> requests.lines().forEach(request -> softly.assertThat(normalise.apply(call(ours, request)))
+        SoftAssertions.assertSoftly(softly -> requests.lines()
+                .forEach(request -> softly.assertThat(normalise.apply(call(ours, request)))
                         .as(request)
                         .isEqualTo(normalise.apply(call(real, request)))));
     }

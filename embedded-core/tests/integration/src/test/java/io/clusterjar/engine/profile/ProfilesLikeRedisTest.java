@@ -52,8 +52,9 @@ class ProfilesLikeRedisTest {
     void shouldReportTheSameIdentity() {
         for (String mode : List.of("no", "yes")) {
             compare("CONFIG SET extended-redis-compatibility " + mode + " availability-zone zone-" + mode);
-            compare("HELLO", reply -> reply.replaceAll("id :\\d+|^\\*\\d+", "")
-                    .replaceAll("modules.*?(?=\\$17 avail|$)", ""));
+            compare(
+                    "HELLO",
+                    reply -> reply.replaceAll("id :\\d+|^\\*\\d+", "").replaceAll("modules.*?(?=\\$17 avail|$)", ""));
             compare("LOLWUT VERSION 1");
             compare(
                     "INFO server",
@@ -68,9 +69,10 @@ class ProfilesLikeRedisTest {
             requests.add("COMMAND INFO " + name);
         }
         // Notes are prose, and subcommands are compared on their own.
-        compare(String.join("\n", requests), reply -> reply.replaceAll(
-                        "\\*8 \\$5 notes .*? \\$5 flags", "*6 \\$5 flags")
-                .replaceAll("(?<=.)\\*\\d+ \\*10 .*", ""));
+        compare(
+                String.join("\n", requests),
+                reply -> reply.replaceAll("\\*8 \\$5 notes .*? \\$5 flags", "*6 \\$5 flags")
+                        .replaceAll("(?<=.)\\*\\d+ \\*10 .*", ""));
         compare(
                 """
                 ACL CAT
@@ -242,10 +244,11 @@ class ProfilesLikeRedisTest {
 
     /** Sends one request per line to both servers. Line breaks in the replies become spaces. */
     private void compare(String requests, UnaryOperator<String> normalise) {
-        SoftAssertions.assertSoftly(softly -> requests.lines().forEach(request -> softly.assertThat(
-                        normalise.apply(ours.call(request.split(" ")).replace("\r\n", " ")))
-                .as(request)
-                .isEqualTo(normalise.apply(real.call(request.split(" ")).replace("\r\n", " ")))));
+        SoftAssertions.assertSoftly(softly -> requests.lines()
+                .forEach(request -> softly.assertThat(
+                                normalise.apply(ours.call(request.split(" ")).replace("\r\n", " ")))
+                        .as(request)
+                        .isEqualTo(normalise.apply(real.call(request.split(" ")).replace("\r\n", " ")))));
     }
 
     private static String fields(String reply, String names) {

@@ -139,8 +139,10 @@ class PredixyClientsTest {
             try (RespClient client = connect(proxy)) {
                 send(client, "BLPOP list 0");
                 redis.await()
-                        .until("he waits", () -> String.valueOf(redis.node(0).execute("INFO", "clients"))
-                                .contains("blocked_clients:1"));
+                        .until(
+                                "he waits",
+                                () -> String.valueOf(redis.node(0).execute("INFO", "clients"))
+                                        .contains("blocked_clients:1"));
                 redis.node(0).crash();
 
                 assertThat(read(client)).isEqualTo(LOST);

@@ -100,8 +100,10 @@ class CorruptMasterFuzzTest {
             try (ReplicationFixture fixture = new ReplicationFixture()) {
                 NodeHost host = fixture.runtime.createHost("liar");
                 Address corruptMaster = fixture.runtime
-                        .call(host, () -> host.net()
-                                .listen(Listener.ofClients(new Address("127.0.0.1", 0)), CorruptingMaster::new))
+                        .call(
+                                host,
+                                () -> host.net()
+                                        .listen(Listener.ofClients(new Address("127.0.0.1", 0)), CorruptingMaster::new))
                         .address();
                 Node replica = fixture.node("replica", "repl-timeout=3", "maxmemory=100mb");
                 replica.call("REPLICAOF 127.0.0.1 " + corruptMaster.port());

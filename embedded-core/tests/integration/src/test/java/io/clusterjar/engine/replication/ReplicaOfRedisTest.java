@@ -111,8 +111,9 @@ class ReplicaOfRedisTest {
             String offset = master.info("master_repl_offset");
             // Redis caches its clock, so the lag can be off by one second.
             String line = "ip=10\\.1\\.2\\.3,port=4321,state=online,offset=" + offset + ",lag=(-1|0|1)";
-            master.await("the request to acknowledge is acknowledged", () -> master.info("slave0")
-                    .matches(line));
+            master.await(
+                    "the request to acknowledge is acknowledged",
+                    () -> master.info("slave0").matches(line));
             assertThat(master.call("ROLE")).contains("10.1.2.3", "4321", offset);
             assertThat(replica.call("ROLE"))
                     .isEqualTo("*5\r\n$5\r\nslave\r\n$9\r\n127.0.0.1\r\n:" + redis.port() + "\r\n$9\r\nconnected\r\n:"

@@ -136,24 +136,33 @@ public final class ReplicationFixture implements AutoCloseable {
         int psyncCount;
 
         private FakeMaster(String offset, int lengthBytes, String snapshot) {
-            address = runtime.call(clientHost, () -> clientHost
-                            .net()
-                            .listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> new StreamHandler() {
-                                @Override
-                                public void onData(Stream from, byte[] bytes, int at, int length) {
-                                    String text = new String(bytes, at, length, StandardCharsets.ISO_8859_1);
-                                    String reply = "+OK\r\n".repeat(text.split("\\*[0-9]", -1).length - 1);
-                                    if (text.contains("PSYNC")) {
-                                        psyncCount++;
-                                        reply = "+FULLRESYNC " + "a".repeat(40) + " " + offset + "\r\n$" + lengthBytes
-                                                + "\r\n" + snapshot;
-                                    }
-                                    stream.write(reply.getBytes(StandardCharsets.ISO_8859_1), 0, reply.length());
-                                }
+            address = runtime.call(
+                            clientHost,
+                            () -> clientHost
+                                    .net()
+                                    .listen(
+                                            Listener.ofClients(new Address("127.0.0.1", 0)),
+                                            stream -> new StreamHandler() {
+                                                @Override
+                                                public void onData(Stream from, byte[] bytes, int at, int length) {
+                                                    String text =
+                                                            new String(bytes, at, length, StandardCharsets.ISO_8859_1);
+                                                    String reply =
+                                                            "+OK\r\n".repeat(text.split("\\*[0-9]", -1).length - 1);
+                                                    if (text.contains("PSYNC")) {
+                                                        psyncCount++;
+                                                        reply = "+FULLRESYNC " + "a".repeat(40) + " " + offset + "\r\n$"
+                                                                + lengthBytes + "\r\n" + snapshot;
+                                                    }
+                                                    stream.write(
+                                                            reply.getBytes(StandardCharsets.ISO_8859_1),
+                                                            0,
+                                                            reply.length());
+                                                }
 
-                                @Override
-                                public void onClose(Stream from, CloseCause cause) {}
-                            }))
+                                                @Override
+                                                public void onClose(Stream from, CloseCause cause) {}
+                                            }))
                     .address();
         }
     }

@@ -44,9 +44,12 @@ class BusyScriptClockTest {
         Journal journal = deployment.journal();
         RespClient client = new RespClient(new Socket(node.host(), node.port()));
         client.send(RequestArgs.utf8(request));
-        deployment.await().until("the script starts", () -> Stream.concat(
-                        journal.waiting().stream(), journal.entries().stream())
-                .anyMatch(entry -> entry.arguments().get(0).equals(request[0])));
+        deployment
+                .await()
+                .until(
+                        "the script starts",
+                        () -> Stream.concat(journal.waiting().stream(), journal.entries().stream())
+                                .anyMatch(entry -> entry.arguments().get(0).equals(request[0])));
         return client;
     }
 

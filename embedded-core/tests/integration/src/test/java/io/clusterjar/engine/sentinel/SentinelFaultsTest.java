@@ -98,14 +98,18 @@ class SentinelFaultsTest {
                 .until("the others know", () -> quick.masterNamed("mymaster").orElseThrow() == next);
         redis.clock().advance(Duration.ofSeconds(1));
         quick.execute("SENTINEL", "FAILOVER", "mymaster"); // back to the old master
-        redis.await().fastForward().until("both are done", () -> redis.sentinels().stream()
-                .noneMatch(sentinel -> sentinel.isFailingOver("mymaster")));
+        redis.await()
+                .fastForward()
+                .until(
+                        "both are done",
+                        () -> redis.sentinels().stream().noneMatch(sentinel -> sentinel.isFailingOver("mymaster")));
 
         assertThat(quick.masterNamed("mymaster")).contains(master);
         assertThat(slow.masterNamed("mymaster")).contains(next);
         assertThat(slow.configEpochOf("mymaster")).isEqualTo(quick.configEpochOf("mymaster"));
-        redis.await().fastForward().until("each demotes the other's", () -> redis.masters()
-                .isEmpty());
+        redis.await()
+                .fastForward()
+                .until("each demotes the other's", () -> redis.masters().isEmpty());
 
         redis.network().heal();
         redis.await().fastForward().converged();

@@ -90,8 +90,11 @@ class SentinelScriptsLikeRedisTest {
                 .start()) {
             SentinelNode sentinel = redis.sentinel(0);
             sentinel.execute("SENTINEL", "RESET", "mymaster"); // triggers a notification, and others may follow
-            redis.await().until("a script runs", () -> !String.valueOf(sentinel.execute("INFO", "sentinel"))
-                    .contains("sentinel_running_scripts:0"));
+            redis.await()
+                    .until(
+                            "a script runs",
+                            () -> !String.valueOf(sentinel.execute("INFO", "sentinel"))
+                                    .contains("sentinel_running_scripts:0"));
             Matcher pid = Pattern.compile("pid\\W+(\\d+)")
                     .matcher(String.valueOf(sentinel.execute("SENTINEL", "PENDING-SCRIPTS")));
             assertThat(pid.find()).isTrue();

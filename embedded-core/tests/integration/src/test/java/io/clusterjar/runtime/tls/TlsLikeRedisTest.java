@@ -181,9 +181,11 @@ class TlsLikeRedisTest {
         try (EmbeddedCluster embedded = EmbeddedCluster.builder().masters(2).start()) {
             embedded.node(0).execute(enableTlsCommand(first));
             embedded.node(1).execute(enableTlsCommand(second));
-            embedded.await().until("all know the new doors", () -> String.valueOf(
-                            embedded.node(0).execute("CLUSTER", "SHARDS"))
-                    .contains("" + second));
+            embedded.await()
+                    .until(
+                            "all know the new doors",
+                            () -> String.valueOf(embedded.node(0).execute("CLUSTER", "SHARDS"))
+                                    .contains("" + second));
             assertThat(views(List.of(embedded.node(0).port(), embedded.node(1).port()), List.of(first, second)))
                     .isEqualTo(output);
         }
@@ -282,8 +284,9 @@ class TlsLikeRedisTest {
                 RespClient master = connectWithTls(embedded.port())) {
             master.call("SET", "before", "x".repeat(100_000));
             replica.call("REPLICAOF", "127.0.0.1", "" + embedded.port());
-            embedded.await().untilAsserted(() -> assertThat(replica.call("GET", "before"))
-                    .startsWith("$100000"));
+            embedded.await()
+                    .untilAsserted(
+                            () -> assertThat(replica.call("GET", "before")).startsWith("$100000"));
             master.call("SET", "after", "b");
             assertThat(master.call("WAIT", "1", "50000")).isEqualTo(":1\r\n");
             assertThat(replica.call("GET", "after")).isEqualTo("$1\r\nb\r\n");
@@ -322,8 +325,9 @@ class TlsLikeRedisTest {
             });
             realClient.call("SET", "foo", "followed");
             String id = operator.call("CLUSTER", "MYID").split("\r\n")[1];
-            embedded.await().untilAsserted(() -> assertThat(embedded.node(1).execute("CLUSTER", "REPLICATE", id))
-                    .isEqualTo("OK"));
+            embedded.await()
+                    .untilAsserted(() -> assertThat(embedded.node(1).execute("CLUSTER", "REPLICATE", id))
+                            .isEqualTo("OK"));
             embedded.await().until("the key has come", () -> embedded.node(1).keyCount() == 1);
         }
     }

@@ -153,8 +153,9 @@ class JupiterTest {
     @RedisCluster
     @RedisChaos(faults = "@0+60000 crash node-1")
     void shouldRunAFaultPlan(EmbeddedCluster cluster) {
-        cluster.await().untilAsserted(() -> assertThat(cluster.node("node-1").isRunning())
-                .isFalse());
+        cluster.await()
+                .untilAsserted(
+                        () -> assertThat(cluster.node("node-1").isRunning()).isFalse());
     }
 
     /** Fails on purpose. LibraryVersionsTest checks the report. */

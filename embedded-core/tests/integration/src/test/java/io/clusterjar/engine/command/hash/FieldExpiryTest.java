@@ -74,8 +74,10 @@ class FieldExpiryTest {
             run(master, "SWAPDB 0 1");
 
             redis.clock().advance(PAST_TTL);
-            redis.await().until("the hash is deleted", () -> !run(master, "INFO keyspace")
-                    .contains("db1"));
+            redis.await()
+                    .until(
+                            "the hash is deleted",
+                            () -> !run(master, "INFO keyspace").contains("db1"));
             redis.await().replicated();
 
             assertThat(run(master, "INFO stats")).containsPattern("expired_(subkeys|fields):20001\r");
@@ -96,8 +98,11 @@ class FieldExpiryTest {
             createHash(node);
             String expiry = run(node, "HPEXPIRETIME h FIELDS 2 a b");
             run(node, "BGREWRITEAOF");
-            redis.await().until("the rewrite ends", () -> run(node, "INFO persistence")
-                    .matches("(?s).*aof_rewrite_in_progress:0.*aof_rewrite_scheduled:0.*"));
+            redis.await()
+                    .until(
+                            "the rewrite ends",
+                            () -> run(node, "INFO persistence")
+                                    .matches("(?s).*aof_rewrite_in_progress:0.*aof_rewrite_scheduled:0.*"));
             node.stop();
             node.restart();
 
