@@ -305,7 +305,7 @@ public final class Await {
 
         /** Waits until any running node is the master, and returns that node. */
         public ClusterNode isKnown() {
-            return awaitMaster("a running " + subject, any -> true);
+            return awaitMaster("a running " + subject, _ -> true);
         }
 
         /** Waits for a running master that is {@code expected}. */

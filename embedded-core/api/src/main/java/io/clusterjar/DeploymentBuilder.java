@@ -521,7 +521,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         ServerProfile profile = data == null
                 ? selected
                 : RedisServerSpecs.closestToLaterServer(engine())
-                        .filter(closest -> !data.hasFormatOf(selected))
+                        .filter(_ -> !data.hasFormatOf(selected))
                         .orElse(selected);
         try {
             return settings.resolve(

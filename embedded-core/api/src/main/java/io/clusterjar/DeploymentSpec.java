@@ -258,7 +258,7 @@ public final class DeploymentSpec {
             StartChecks.requirePorts(launch, servers);
         }
         DeploymentLayout formation = external
-                ? nodes -> {} // external servers keep their topology
+                ? _ -> {} // external servers keep their topology
                 : cluster
                         ? new ProcessClusterFormation(shape, new SeededRandom(RealTimeRuntime.randomSeed()))
                         : formation();

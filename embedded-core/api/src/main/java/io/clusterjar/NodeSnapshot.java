@@ -54,7 +54,7 @@ public final class NodeSnapshot {
                 .migratingSlots()
                 .forEach((slot, id) -> targets.computeIfAbsent(
                                 id,
-                                unused -> deployment.nodes().stream()
+                                _ -> deployment.nodes().stream()
                                         .filter(other -> other.id().equals(id))
                                         .findFirst())
                         .ifPresent(target -> migrating.put(slot, target)));

@@ -225,8 +225,6 @@ public final class Predixy extends ProxySpec {
             LOG.log(System.Logger.Level.WARNING, name + ": " + warning);
         }
         return NodeDefinition.ofProxy(
-                name,
-                current.bind(),
-                (ports, own, address, trace, life) -> new PredixyServer(ports, current.withBind(address)));
+                name, current.bind(), (ports, _, address, _, _) -> new PredixyServer(ports, current.withBind(address)));
     }
 }

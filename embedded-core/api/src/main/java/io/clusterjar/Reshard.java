@@ -49,11 +49,11 @@ public final class Reshard {
     }
 
     static Reshard of(EmbeddedCluster cluster, List<Integer> slots) {
-        return new Reshard(cluster, List.copyOf(slots), slots.size(), List.of(), ignored -> {});
+        return new Reshard(cluster, List.copyOf(slots), slots.size(), List.of(), _ -> {});
     }
 
     static Reshard of(EmbeddedCluster cluster, int count) {
-        return new Reshard(cluster, List.of(), count, List.of(), ignored -> {});
+        return new Reshard(cluster, List.of(), count, List.of(), _ -> {});
     }
 
     /**

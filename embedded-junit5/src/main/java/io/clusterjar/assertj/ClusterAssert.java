@@ -66,7 +66,7 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
         ClusterNode node;
         try {
             node = lookup.get();
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             node = null;
         }
         String description = descriptionText();

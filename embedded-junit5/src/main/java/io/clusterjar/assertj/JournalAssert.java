@@ -32,7 +32,7 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
     /** Creates chained assertions. Replaced for soft assertions. */
     Function<@Nullable Journal, RequestsAssert> requests = RequestsAssert::new;
 
-    private Predicate<JournalEntry> scope = entry -> true;
+    private Predicate<JournalEntry> scope = _ -> true;
     private String subject = ALL_NODES;
 
     /** Creates assertions on {@code actual}. */
@@ -147,7 +147,7 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
      * {@link RequestPattern#nth} and {@link RequestPattern#first} count from the first recorded request.
      */
     public JournalAssert inOrder(RequestPattern... patterns) {
-        List<JournalEntry> all = find(entry -> true);
+        List<JournalEntry> all = find(_ -> true);
         List<JournalEntry> remaining = all;
         List<JournalEntry> matched = new ArrayList<>();
         for (RequestPattern pattern : patterns) {

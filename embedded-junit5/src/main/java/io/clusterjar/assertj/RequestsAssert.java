@@ -21,7 +21,7 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
     /** The narrowed pattern, for messages only. Ordinals in {@link #pattern} count within the original selection. */
     private RequestPattern displayPattern = pattern;
 
-    private Predicate<JournalEntry> scope = entry -> true;
+    private Predicate<JournalEntry> scope = _ -> true;
     private String expected = "the nodes to have received";
     private boolean calls;
 

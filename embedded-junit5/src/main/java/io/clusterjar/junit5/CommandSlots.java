@@ -16,7 +16,7 @@ final class CommandSlots {
         try {
             return Class.forName(LEGACY_TYPE, true, CommandArguments.class.getClassLoader())
                     .getMethod("getCommandHashSlot");
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return null;
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException("Unsupported Jedis version: " + LEGACY_TYPE + " has no slot accessor", e);

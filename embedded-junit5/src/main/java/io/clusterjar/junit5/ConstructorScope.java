@@ -46,7 +46,7 @@ final class ConstructorScope implements ResourceScope, ExtensionContext.Store.Cl
 
     @Override
     public <T> T getOrCompute(String name, Class<T> type, Supplier<T> factory) {
-        return type.cast(resources.computeIfAbsent(name, absent -> factory.get()));
+        return type.cast(resources.computeIfAbsent(name, _ -> factory.get()));
     }
 
     @Override

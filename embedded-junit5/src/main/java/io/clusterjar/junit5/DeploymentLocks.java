@@ -34,7 +34,7 @@ final class DeploymentLocks implements ResourceLocksProvider {
     private static Set<Lock> locks(AnnotatedElement element, String owner) {
         try {
             return collectLocks(element, owner);
-        } catch (ExtensionConfigurationException e) {
+        } catch (ExtensionConfigurationException _) {
             return Set.of(); // The extension reports it for this class; throwing here would end the run.
         }
     }

@@ -51,7 +51,7 @@ final class DeploymentRequest {
                 "@" + annotation.annotationType().getSimpleName() + " on " + site,
                 lifecycle,
                 () -> declared.get().start(ReflectiveFactory::newInstance),
-                deployment -> {},
+                _ -> {},
                 declared);
     }
 

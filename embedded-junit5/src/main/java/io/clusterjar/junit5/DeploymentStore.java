@@ -115,7 +115,7 @@ final class DeploymentStore {
 
     @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
     private static <T> T getOrCompute(Store store, Object key, Class<T> type, Supplier<T> factory) {
-        return Objects.requireNonNull(store.getOrComputeIfAbsent(key, absent -> factory.get(), type));
+        return Objects.requireNonNull(store.getOrComputeIfAbsent(key, _ -> factory.get(), type));
     }
 
     static <T> Optional<T> find(ExtensionContext context, String key, Class<T> type) {

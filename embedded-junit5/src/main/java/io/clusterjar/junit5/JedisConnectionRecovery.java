@@ -34,7 +34,7 @@ record JedisConnectionRecovery(Jedis jedis, JedisClientConfig config) implements
     private boolean answers() {
         try {
             return "PONG".equals(jedis.ping());
-        } catch (JedisException e) {
+        } catch (JedisException _) {
             return false;
         }
     }

@@ -22,7 +22,7 @@ final class LettuceChannels implements NettyCustomizer {
     @Override
     public void afterChannelInitialized(Channel channel) {
         channels.add(channel);
-        channel.closeFuture().addListener(closed -> channels.remove(channel));
+        channel.closeFuture().addListener(_ -> channels.remove(channel));
     }
 
     /** Periodically closes the channels to the matching ports, until the executor shuts down. */

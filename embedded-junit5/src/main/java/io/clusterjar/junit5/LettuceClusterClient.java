@@ -87,7 +87,7 @@ final class LettuceClusterClient extends RedisClusterClient {
             }
             return refresh;
         } finally {
-            refresh.whenComplete((result, failure) -> {
+            refresh.whenComplete((_, _) -> {
                 refreshes.remove(finished);
                 finished.complete(null);
             });

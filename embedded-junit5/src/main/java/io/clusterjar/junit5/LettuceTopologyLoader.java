@@ -69,7 +69,7 @@ final class LettuceTopologyLoader {
         CompletableFuture<Map<RedisURI, Partitions>> views = refresh.loadViews(
                         reachable, connectTimeout, discovery && unreachable.isEmpty())
                 .toCompletableFuture();
-        CompletableFuture<Boolean> finished = views.handle((result, failure) -> true);
+        CompletableFuture<Boolean> finished = views.handle((_, _) -> true);
         Future<?> check = executor.scheduleWithFixedDelay(
                 () -> {
                     if (!unreachable.containsAll(unreachablePorts.get())) {
@@ -95,6 +95,6 @@ final class LettuceTopologyLoader {
                 .map(node -> node.getUri().getPort())
                 .filter(unreachablePorts.get()::contains)
                 .collect(Collectors.toSet());
-        return channels.close(removed::contains).thenApply(closed -> views);
+        return channels.close(removed::contains).thenApply(_ -> views);
     }
 }

@@ -17,7 +17,7 @@ final class Libraries {
         try {
             Class.forName(name, false, member.getClassLoader());
             return true;
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return false;
         }
     }

@@ -80,7 +80,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         if (renewing == Thread.currentThread()) {
             reported.add(key);
         }
-        return pools.computeIfAbsent(key, absent -> newPool(node, -1));
+        return pools.computeIfAbsent(key, _ -> newPool(node, -1));
     }
 
     private ConnectionPool newPool(HostAndPort node, int maxIdle) {

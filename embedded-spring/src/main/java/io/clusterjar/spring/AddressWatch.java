@@ -49,7 +49,7 @@ final class AddressWatch implements DisposableBean {
             while (!closed.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
                 poll();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

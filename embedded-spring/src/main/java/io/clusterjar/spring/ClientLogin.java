@@ -92,7 +92,7 @@ record ClientLogin(ClientCredentials credentials, int database) {
     private static String decode(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return text; // A password with an unescaped percent sign.
         }
     }

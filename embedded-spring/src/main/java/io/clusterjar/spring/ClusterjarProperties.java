@@ -49,7 +49,7 @@ record ClusterjarProperties(
         aclFile = StringUtils.hasLength(aclFile) ? aclFile : null;
         initialData = StringUtils.hasLength(initialData) ? initialData : null;
         config = new LinkedHashMap<>(config);
-        config.replaceAll((name, value) -> redisValue(value));
+        config.replaceAll((_, value) -> redisValue(value));
     }
 
     /** YAML parses an unquoted yes as true, which Redis' boolean parameters reject. */

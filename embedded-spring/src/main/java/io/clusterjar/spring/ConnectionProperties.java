@@ -124,7 +124,7 @@ final class ConnectionProperties {
     static String ownMasterName(Environment environment) {
         try {
             return environment.getProperty(PREFIX + "sentinel.master", "").strip();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return ""; // A placeholder that is circular, or that only production can resolve.
         }
     }

@@ -25,7 +25,7 @@ final class ContextLocks implements ResourceLocksProvider {
         ContextCustomizer declared;
         try {
             declared = new DeploymentContextCustomizerFactory().createContextCustomizer(testClass, List.of());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return Set.of(); // Spring reports it for this class; throwing here would end the run.
         }
         if (declared == null) {

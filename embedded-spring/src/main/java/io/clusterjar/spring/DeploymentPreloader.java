@@ -64,7 +64,7 @@ final class DeploymentPreloader {
                 if (!claimed.await(claimTimeout.toNanos(), TimeUnit.NANOSECONDS) && pending.compareAndSet(this, null)) {
                     start.get().close();
                 }
-            } catch (InterruptedException | ExecutionException e) {
+            } catch (InterruptedException | ExecutionException _) {
                 // A startup failure is reported by the regular start.
             }
         }
@@ -74,9 +74,9 @@ final class DeploymentPreloader {
             RedisDeployment ready = null;
             try {
                 ready = start.get();
-            } catch (ExecutionException e) {
+            } catch (ExecutionException _) {
                 // The regular start reports the cause.
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 pending.set(this); // Closed later unless it is claimed.
                 Thread.currentThread().interrupt();
                 return null;

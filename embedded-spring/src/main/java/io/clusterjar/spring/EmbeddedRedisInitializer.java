@@ -32,7 +32,7 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
         }
         if (context.getBeanFactory().getSingleton(SimulatedDeployment.BEAN) instanceof SimulatedDeployment simulated) {
             ApplicationConnector.connect(context, simulated.deployment());
-            context.addBeanFactoryPostProcessor(beans -> ApplicationConnector.complete(context));
+            context.addBeanFactoryPostProcessor(_ -> ApplicationConnector.complete(context));
             return;
         }
         Binder properties = Binder.get(context.getEnvironment());

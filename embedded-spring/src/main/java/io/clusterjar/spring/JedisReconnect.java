@@ -33,7 +33,7 @@ final class JedisReconnect implements BeanPostProcessor, PriorityOrdered {
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof JedisConnectionFactory factory && factory.isRedisClusterAware()) {
-            watch.addListener(lost -> closeIdleConnections(factory));
+            watch.addListener(_ -> closeIdleConnections(factory));
         }
         return bean;
     }

@@ -110,7 +110,7 @@ final class MessageListenerRecovery implements RecoverableClient {
         try {
             subscriber.call("subscribePattern", (Object) patterns.toArray(byte[][]::new));
             subscriber.call("subscribeChannel", (Object) channels.toArray(byte[][]::new));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false; // The connection has failed. The container logs that, and opens another.
         }
         return Polling.atMost(CONFIRMATION_TIMEOUT, "the server confirms the subscriptions", confirmed::get);

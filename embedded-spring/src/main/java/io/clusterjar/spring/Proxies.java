@@ -35,7 +35,7 @@ final class Proxies {
     /** Returns an object with the interfaces of {@code target}, whose named methods return the given values. */
     static Object overriding(Object target, Map<String, Object> values) {
         return create(
-                (self, method, arguments) -> values.containsKey(method.getName())
+                (_, method, arguments) -> values.containsKey(method.getName())
                         ? values.get(method.getName())
                         : invoke(target, method, arguments),
                 ClassUtils.getAllInterfaces(target));
@@ -44,7 +44,7 @@ final class Proxies {
     /** Returns an object that calls {@code target}, and then passes the argument of one method to an observer. */
     static Object observing(Class<?> type, Object target, String methodName, Consumer<Object> observer) {
         return create(
-                (self, method, arguments) -> {
+                (_, method, arguments) -> {
                     Object result = invoke(target, method, arguments);
                     if (method.getName().equals(methodName)) {
                         observer.accept(arguments[0]);
@@ -75,7 +75,7 @@ final class Proxies {
     private static Object customizer(
             Class<?> type, Class<? extends Ordered> ordering, int order, Consumer<Object> customize) {
         return create(
-                (self, method, arguments) -> {
+                (_, method, arguments) -> {
                     if (method.getDeclaringClass() == Ordered.class) {
                         return order;
                     }

@@ -134,7 +134,7 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
                         field -> !Modifier.isStatic(field.getModifiers())
                                 && LISTENER_TYPES.stream().anyMatch(field.getType()::isAssignableFrom)
                                 && field.trySetAccessible());
-            } catch (IllegalStateException e) {
+            } catch (IllegalStateException _) {
                 return fields; // A field has the type of an optional library that is absent.
             }
             return fields;

@@ -32,7 +32,7 @@ final class StrandedChannels {
     /** Watches a channel until it closes. */
     void add(Channel channel) {
         channels.add(channel);
-        var unused = channel.closeFuture().addListener(closed -> channels.remove(channel));
+        var unused = channel.closeFuture().addListener(_ -> channels.remove(channel));
     }
 
     private void onLost(Set<InetAddress> lost) {

@@ -62,7 +62,7 @@ final class StreamPolls implements RedisConnectionFactory {
         try {
             step.run();
             return true;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

@@ -85,7 +85,7 @@ final class ElectionInvariants {
 
         @Override
         public void onVote(String voter, String candidateId, long epoch) {
-            voters.computeIfAbsent(epoch, key -> new LinkedHashSet<>()).add(voter);
+            voters.computeIfAbsent(epoch, _ -> new LinkedHashSet<>()).add(voter);
         }
 
         @Override
@@ -95,7 +95,7 @@ final class ElectionInvariants {
                 return;
             }
             Address master = winner.view().master();
-            Map<String, @Nullable Address> previous = winners.computeIfAbsent(epoch, key -> new LinkedHashMap<>());
+            Map<String, @Nullable Address> previous = winners.computeIfAbsent(epoch, _ -> new LinkedHashMap<>());
             int shards = winner.inspector().slotOwners();
             boolean moreVotersThanShards = voters.getOrDefault(epoch, Set.of()).size() > shards;
             if (previous.containsKey(node)) {
@@ -133,7 +133,7 @@ final class ElectionInvariants {
                 throw new InvariantViolation(
                         NAME, voter + " voted in epoch " + epoch + ", but is not a master that owns slots");
             }
-            voters.computeIfAbsent(new Ballot(candidateId, epoch), key -> new LinkedHashSet<>())
+            voters.computeIfAbsent(new Ballot(candidateId, epoch), _ -> new LinkedHashSet<>())
                     .add(liveNode.view().id());
         }
 

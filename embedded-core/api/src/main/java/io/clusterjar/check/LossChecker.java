@@ -59,7 +59,7 @@ public final class LossChecker implements Checker {
     public LossChecker(LossContract contract, List<Succession> successions) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(successions, "successions");
-        rules = new LossRules(contract, successions, succession -> false);
+        rules = new LossRules(contract, successions, _ -> false);
     }
 
     @Override

@@ -70,7 +70,7 @@ final class OwnershipInvariants {
                 return;
             }
             SlotSet own = node.view().ownSlots();
-            Map<String, SlotSet> claimants = claims.computeIfAbsent(epoch, key -> new LinkedHashMap<>());
+            Map<String, SlotSet> claimants = claims.computeIfAbsent(epoch, _ -> new LinkedHashMap<>());
             for (Map.Entry<String, SlotSet> other : claimants.entrySet()) {
                 int shared = other.getKey().equals(node.view().id()) ? -1 : firstShared(own, other.getValue());
                 if (shared >= 0) {
@@ -81,7 +81,7 @@ final class OwnershipInvariants {
                                     + LiveNode.nameOf(scene, other.getKey()));
                 }
             }
-            claimants.computeIfAbsent(node.view().id(), id -> new SlotSet()).addAll(own);
+            claimants.computeIfAbsent(node.view().id(), _ -> new SlotSet()).addAll(own);
         }
 
         private int firstShared(SlotSet a, SlotSet b) {

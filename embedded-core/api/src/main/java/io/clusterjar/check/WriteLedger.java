@@ -137,7 +137,7 @@ public final class WriteLedger {
                 case APPEND -> node.administer("LPOS", key, argument) != null;
                 default -> argument.equals(node.administer("GET", key));
             };
-        } catch (RedisErrorException e) {
+        } catch (RedisErrorException _) {
             return false; // the node does not serve the key, or the key has another type
         }
     }

@@ -56,7 +56,7 @@ public final class DataCleanup {
                 deployment.embeddedNodes().forEach(node -> node.inspector().forgetElections());
                 launcher.clearTimeline("emptied");
             });
-        } catch (RedisErrorException e) {
+        } catch (RedisErrorException _) {
             reset(deployment, indexes); // FLUSHALL is renamed, or the nodes reject writes.
         }
     }

@@ -55,7 +55,7 @@ record DeploymentOption<T>(
             common("aclFile", FILES, (builder, files) -> files.forEach(builder::aclFile)),
             common("initialData", FILES, (builder, files) -> files.forEach(builder::initialData)),
             common("tlsFiles", FILES, DeploymentOption::setTlsFiles),
-            common("tls", FLAG, (builder, on) -> builder.tls()),
+            common("tls", FLAG, (builder, _) -> builder.tls()),
             common("journal", FLAG, DeploymentBuilder::journal),
             common("engine", ENGINE, DeploymentBuilder::engine),
             common("version", VERSION, DeploymentBuilder::version),

@@ -27,11 +27,11 @@ public interface OptionType<T> {
     OptionType<Boolean> FLAG =
             (label, raw) -> (raw instanceof String text ? truth(label, text) : (Boolean) raw) ? true : null;
     OptionType<List<Integer>> INTS =
-            (label, raw) -> Arrays.stream((int[]) raw).boxed().toList();
-    OptionType<List<String>> NAMES = (label, raw) -> strings(raw);
+            (_, raw) -> Arrays.stream((int[]) raw).boxed().toList();
+    OptionType<List<String>> NAMES = (_, raw) -> strings(raw);
 
     /** Paths or {@code classpath:} locations of files that are read at the start. */
-    OptionType<List<String>> FILES = (label, raw) -> strings(raw).isEmpty() ? null : strings(raw);
+    OptionType<List<String>> FILES = (_, raw) -> strings(raw).isEmpty() ? null : strings(raw);
 
     OptionType<Duration> DURATION = (label, raw) ->
             raw instanceof String text ? (text.isBlank() ? null : Durations.parse(label, text)) : (Duration) raw;
@@ -68,7 +68,7 @@ public interface OptionType<T> {
     T convert(String label, Object raw);
 
     private static <T> OptionType<T> as(Class<T> type) {
-        return (label, raw) -> type.cast(raw);
+        return (_, raw) -> type.cast(raw);
     }
 
     private static long number(String label, String text, int bits) {

@@ -124,7 +124,7 @@ public final class RedissonScripts implements Resettable {
                     Class.forName(PACKAGE + ".ServiceManager", false, loader).getDeclaredField("SCRIPT_SHA_CACHE");
             field.setAccessible(true);
             return (Map<Object, Object>) field.get(null);
-        } catch (ClassNotFoundException | NoSuchFieldException e) {
+        } catch (ClassNotFoundException | NoSuchFieldException _) {
             return Map.of(); // This version has no such cache.
         } catch (IllegalAccessException | RuntimeException | LinkageError e) {
             LazyLogger.of(RedissonScripts.class)

@@ -81,7 +81,7 @@ public final class RemovedSetUp {
                 removedFromStart.add(item);
             } else if (pending != null && pending.topLevel == type.getNestHost() && !pending.leftovers.contains(item)) {
                 removedFromClass
-                        .computeIfAbsent(pending.topLevel, it -> new LinkedHashSet<>())
+                        .computeIfAbsent(pending.topLevel, _ -> new LinkedHashSet<>())
                         .add(item);
             }
         }

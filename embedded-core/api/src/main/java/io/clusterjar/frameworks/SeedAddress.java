@@ -57,7 +57,7 @@ public record SeedAddress(String host, int port) {
         try {
             return !Collections.disjoint(
                     List.of(InetAddress.getAllByName(host)), List.of(InetAddress.getAllByName(other)));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false; // Such as a production host.
         }
     }

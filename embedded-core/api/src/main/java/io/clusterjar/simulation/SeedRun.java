@@ -89,7 +89,7 @@ final class SeedRun implements Run, DeploymentListener {
         this.instances = Handles.deployment(deployment).instances();
         this.threads = new WorkloadThreads(runtime.threads());
         this.executor = new PlanExecutor(
-                Handles.deployment(deployment), (step, delay, task) -> schedule(delay, task), this::onInjected);
+                Handles.deployment(deployment), (_, delay, task) -> schedule(delay, task), this::onInjected);
         this.shared = new SharedObjects(runtime.threads());
         shared.get(History.class, () -> history);
         runtime.threads().onFailure(this::handleFailure);

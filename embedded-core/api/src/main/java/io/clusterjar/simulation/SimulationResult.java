@@ -88,7 +88,7 @@ public final class SimulationResult {
 
     /** Returns a multi-line report with the totals and the failures. */
     public String report() {
-        return report(failure -> "");
+        return report(_ -> "");
     }
 
     private String report(Function<SeedResult, String> files) {

@@ -37,7 +37,7 @@ final class SimulationSettings implements Cloneable {
     Seeds seeds = Seeds.range(1, 1);
     int parallelism = 1;
     boolean endsWithThreads;
-    Consumer<Progress> onProgress = progress -> {};
+    Consumer<Progress> onProgress = _ -> {};
 
     SimulationSettings(DeploymentSpec spec) {
         this.spec = spec;

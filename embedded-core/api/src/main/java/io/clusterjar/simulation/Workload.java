@@ -8,7 +8,7 @@ package io.clusterjar.simulation;
 @FunctionalInterface
 public interface Workload {
     /** A workload that does nothing. */
-    Workload NONE = run -> {};
+    Workload NONE = _ -> {};
 
     /**
      * Starts the workload's threads ({@link Run#thread}) and tasks ({@link Run#schedule}), then returns without

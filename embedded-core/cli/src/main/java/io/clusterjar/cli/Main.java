@@ -80,8 +80,8 @@ public final class Main {
                 .registerConverter(Duration.class, new DurationConverter())
                 .setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(context.err(), true, Charset.defaultCharset()))
-                .setParameterExceptionHandler((e, ignored) -> reportUsage(e, context))
-                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, context));
+                .setParameterExceptionHandler((e, _) -> reportUsage(e, context))
+                .setExecutionExceptionHandler((e, _, _) -> reportFailure(e, context));
         if (!context.terminal()) {
             root.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         }

@@ -159,7 +159,7 @@ public final class RedisRule<D extends RedisDeployment> implements TestRule {
     /** Starts the deployment unless it is running. Returns true if it was running. */
     private synchronized boolean acquire() {
         if (users == 0) {
-            running = FrameworkDefaults.start(property -> null, starter);
+            running = FrameworkDefaults.start(_ -> null, starter);
             removedSetUp = new RemovedSetUp(running);
         }
         return users++ > 0;

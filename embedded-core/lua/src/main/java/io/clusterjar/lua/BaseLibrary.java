@@ -127,7 +127,7 @@ final class BaseLibrary implements LazyFunction.Library {
             call.returns(prepend(true, call.invoke(function, arguments)));
         } catch (LuaError error) {
             call.returns(errorResults(thread, handler, error));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             call.returns(errorResults(thread, handler, LuaError.noMemory()));
         } finally {
             thread.javaCalls = javaCalls;

@@ -136,9 +136,9 @@ final class Interpreter {
                 return execute(thread);
             } catch (LuaError error) {
                 recover(thread, entry, error);
-            } catch (StackOverflowError e) {
+            } catch (StackOverflowError _) {
                 recover(thread, entry, new LuaError("stack overflow"));
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 recover(thread, entry, LuaError.noMemory());
             }
         }

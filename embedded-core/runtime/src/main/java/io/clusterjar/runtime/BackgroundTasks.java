@@ -71,7 +71,7 @@ final class BackgroundTasks {
         for (Runnable task = next(); task != null; task = next()) {
             try {
                 runLogged(task);
-            } catch (OutOfMemoryError | LinkageError e) {
+            } catch (OutOfMemoryError | LinkageError _) {
                 continue; // the arguments of the log call need memory and classes too
             } finally {
                 onTaskDone();
@@ -92,7 +92,7 @@ final class BackgroundTasks {
         while (queue.isEmpty() && !closed) {
             try {
                 wait();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 assert !Thread.currentThread().isInterrupted(); // pool threads ignore interrupts
             }
         }
@@ -116,7 +116,7 @@ final class BackgroundTasks {
             idleWaiters++;
             try {
                 wait();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             } finally {
                 idleWaiters--;

@@ -44,7 +44,7 @@ final class BufferPool {
     private static void tryAdd(byte[] buffer, ArrayList<byte[]> pool) {
         try {
             pool.add(buffer);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return; // releasing must not fail; leave the buffer to the garbage collector
         }
     }

@@ -150,7 +150,7 @@ public final class ClientTimers {
             }
             try {
                 TimeUnit.MILLISECONDS.timedWait(this, advancing ? Long.MAX_VALUE : time.realMsUntil(nextNs));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 // Only close() ends this thread, and the loop checks for that.
             }
         }

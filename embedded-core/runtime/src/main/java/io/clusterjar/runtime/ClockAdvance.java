@@ -72,7 +72,7 @@ final class ClockAdvance implements Safepoint.Interruptible {
             pausing = false;
             try {
                 pacer.pause();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 interrupted = true;
             } catch (RuntimeException e) {

@@ -266,7 +266,7 @@ final class EventLoop implements NetworkLoop {
             try {
                 inbox.offer(task);
                 return;
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 MemoryReserve.backOff();
             }
         }
@@ -282,7 +282,7 @@ final class EventLoop implements NetworkLoop {
     public void submit(NetworkLoop receiver, Runnable task) {
         try {
             enqueue((EventLoop) receiver, task);
-        } catch (OutOfMemoryError e) { // safe to retry: a queue grows before it changes
+        } catch (OutOfMemoryError _) { // safe to retry: a queue grows before it changes
             awaitMemory();
             enqueue((EventLoop) receiver, task);
         }
@@ -297,7 +297,7 @@ final class EventLoop implements NetworkLoop {
         }
         try {
             target.replication.add(segment);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             awaitMemory();
             target.replication.add(segment);
         }
@@ -346,7 +346,7 @@ final class EventLoop implements NetworkLoop {
     ScheduledTask scheduleAtBase(long atNs, SkipPolicy policy, Runnable task) {
         try {
             return timers.add(new ScheduledTask(timers, null, 0, atNs, policy, task));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             awaitMemory();
             return timers.add(new ScheduledTask(timers, null, 0, atNs, policy, task));
         }
@@ -368,7 +368,7 @@ final class EventLoop implements NetworkLoop {
     public byte[] buffer(int minimumBytes) {
         try {
             return buffers.acquire(minimumBytes);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             awaitMemory();
             return buffers.acquire(minimumBytes);
         }
@@ -560,7 +560,7 @@ final class EventLoop implements NetworkLoop {
             firstFailed = host.nextFailed;
             try {
                 host.terminateFailed();
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 scheduleTermination(host); // retry in the next iteration
                 outOfMemory = true;
                 lowOnMemory = true;
@@ -685,6 +685,6 @@ final class EventLoop implements NetworkLoop {
         }
         ready.clear();
         dirty.clear();
-        timers.removeIf(any -> true);
+        timers.removeIf(_ -> true);
     }
 }

@@ -98,7 +98,7 @@ public final class FloatingAddress {
     public List<String> lookUp() {
         List<String> answer = new ArrayList<>();
         for (Address target : targets) {
-            answer.add(hosts.computeIfAbsent(target, unused -> newHost(target)));
+            answer.add(hosts.computeIfAbsent(target, _ -> newHost(target)));
         }
         Collections.rotate(answer, -Math.floorMod(turn.getAndIncrement(), answer.size()));
         return answer;

@@ -178,7 +178,7 @@ final class FloatingPort extends LinkWatcher implements TcpListener.AcceptHandle
         }
         try {
             socket.onAccept(channel);
-        } catch (IOException e) {
+        } catch (IOException _) {
             Closeables.close(channel); // the client has already disconnected
         }
     }
@@ -186,7 +186,7 @@ final class FloatingPort extends LinkWatcher implements TcpListener.AcceptHandle
     private static void reset(SocketChannel channel) {
         try {
             TcpConnection.refuse(channel);
-        } catch (IOException e) {
+        } catch (IOException _) {
             Closeables.close(channel); // the client has already disconnected
         }
     }

@@ -145,7 +145,7 @@ final class HeapBudget {
                     allocated += filler.length) {
                 filler = new byte[FILLER_BYTES];
             }
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return; // the JVM collects before it throws
         } finally {
             filler = EMPTY;
@@ -224,11 +224,11 @@ final class HeapBudget {
                 executor.accept(() -> {
                     try {
                         allocation.run();
-                    } catch (OutOfMemoryError e) {
+                    } catch (OutOfMemoryError _) {
                         collectSoon(); // preallocation is optional; the consumer allocates on demand
                     }
                 });
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 collectSoon(); // cannot start a background thread
             }
         }
@@ -238,7 +238,7 @@ final class HeapBudget {
             FutureTask<?> task = new FutureTask<>(background, null);
             try {
                 executor.accept(task);
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 collectSoon(); // cannot start a background thread
             }
             try {

@@ -269,7 +269,7 @@ final class HostNet implements Net {
         }
         try {
             return runtime.ports().bind(at.withPort(onLoopback), false);
-        } catch (UncheckedIOException e) { // the port is in use; any other cause fails the second attempt too
+        } catch (UncheckedIOException _) { // the port is in use; any other cause fails the second attempt too
             return runtime.ports().bind(at.withPort(0), false);
         }
     }

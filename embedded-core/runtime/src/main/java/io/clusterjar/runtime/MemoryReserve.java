@@ -47,7 +47,7 @@ final class MemoryReserve {
     private static boolean canAllocate() {
         try {
             return new MemoryReserve().isAvailable();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return false;
         }
     }
@@ -61,7 +61,7 @@ final class MemoryReserve {
         try {
             block = new SoftReference<>(new byte[BYTES]);
             return true;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return false;
         }
     }

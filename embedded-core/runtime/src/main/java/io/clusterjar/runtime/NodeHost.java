@@ -574,7 +574,7 @@ public final class NodeHost implements SocketOwner {
     private void flush(OwnedStream stream) {
         try {
             stream.flush();
-        } catch (OutOfMemoryError e) { // safe to retry: unsent data is still queued
+        } catch (OutOfMemoryError _) { // safe to retry: unsent data is still queued
             loop.awaitMemory();
             stream.flush();
         }

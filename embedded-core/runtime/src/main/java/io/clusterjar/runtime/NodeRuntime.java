@@ -287,7 +287,7 @@ public abstract class NodeRuntime implements AutoCloseable {
         try {
             atSafepoint(action);
             return true;
-        } catch (RuntimeClosedException e) {
+        } catch (RuntimeClosedException _) {
             return false;
         }
     }

@@ -51,7 +51,7 @@ final class PostedCall<T extends @Nullable Object> implements Runnable {
         while (!done) {
             try {
                 wait();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             }
         }

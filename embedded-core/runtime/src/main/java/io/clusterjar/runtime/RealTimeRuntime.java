@@ -520,7 +520,7 @@ public final class RealTimeRuntime extends NodeRuntime {
                 }
                 steps.rethrow();
             });
-        } catch (RuntimeClosedException e) {
+        } catch (RuntimeClosedException _) {
             Uninterruptibly.await(terminated::await); // another thread is closing the runtime
         } finally {
             if (closer[0]) {

@@ -133,7 +133,7 @@ final class Safepoint {
     private void waitForChange() {
         try {
             wait();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             assert !Thread.currentThread().isInterrupted();
         }
     }
@@ -166,7 +166,7 @@ final class Safepoint {
             while (!request.done && !terminated) {
                 try {
                     wait();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     interrupted = true;
                     request.onInterrupt();
                 }

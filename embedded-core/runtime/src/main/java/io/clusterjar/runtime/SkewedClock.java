@@ -123,7 +123,7 @@ public final class SkewedClock implements Clock {
             if (deltaMs != 0) {
                 host.skipping.onClockShifted(deltaMs);
             }
-        } catch (OutOfMemoryError e) { // the node survives; at worst it suspects a peer until the next heartbeat
+        } catch (OutOfMemoryError _) { // the node survives; at worst it suspects a peer until the next heartbeat
             loop.awaitMemory();
         }
     }

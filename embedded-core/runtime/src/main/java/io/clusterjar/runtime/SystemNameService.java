@@ -44,7 +44,7 @@ public final class SystemNameService implements NameService {
             return Arrays.stream(lookup.addressesOf(name))
                     .map(InetAddress::getHostAddress)
                     .toList();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return List.of();
         }
     }

@@ -15,7 +15,7 @@ public final class Uninterruptibly {
             try {
                 wait.run();
                 break;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             }
         }

@@ -201,7 +201,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     @Override
     public NameResolver names() {
         if (names == null) {
-            names = new NameResolver((name, onAnswer) -> onAnswer.accept(List.of()), time().nowNsSupplier());
+            names = new NameResolver((_, onAnswer) -> onAnswer.accept(List.of()), time().nowNsSupplier());
         }
         return names;
     }
@@ -266,7 +266,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
             steps.run(this::killAll);
             steps.run(network()::shutdown);
             closed = true;
-            loops.get(0).drain(task -> {});
+            loops.get(0).drain(_ -> {});
             steps.rethrow();
         }
     }

@@ -57,7 +57,7 @@ final class Daemon {
         Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {
             in.write(stdin);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The daemon exited before reading. Its output explains why.
         }
         ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -229,7 +229,7 @@ public final class Main {
             }
             installSignalHandlers(); // install first, so that a signal can interrupt a long load
             servers.forEach(ServerRunner::load);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             cleanUp();
             return ServerRunner.FAILED; // the cause is in the node's log
         }

@@ -82,7 +82,7 @@ final class ServerLog {
         try {
             Files.write(
                     to, line.getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException e) {
+        } catch (IOException _) {
             console.print(line); // a full disk must not stop the server or lose the line
         }
     }

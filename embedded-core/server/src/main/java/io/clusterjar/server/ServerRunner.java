@@ -227,7 +227,7 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
         shutdownRequested = true;
         try {
             NodeLogs.runWith(log, () -> handleSignal(nodeHost, interrupt)); // the handler may run on this thread
-        } catch (RuntimeClosedException e) {
+        } catch (RuntimeClosedException _) {
             return; // already stopped
         }
     }

@@ -42,7 +42,7 @@ public record SimulationRequest(
 
     /** Builds the simulation, without a workload. */
     public Simulation simulation() {
-        return simulation(builder -> {});
+        return simulation(_ -> {});
     }
 
     /** Like {@link #simulation}, but rejects {@code tls()}, for clients that would otherwise seem to use it. */

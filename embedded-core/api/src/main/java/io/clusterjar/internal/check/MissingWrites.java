@@ -32,11 +32,9 @@ public record MissingWrites(int acknowledged, List<Operation> writes) {
             if (read && operation.outcome() == Outcome.OK) {
                 last.merge(operation.key(), operation, (a, b) -> a.invokedNs() > b.invokedNs() ? a : b);
             } else if (operation.kind() == Kind.DELETE) {
-                deletes.computeIfAbsent(operation.key(), key -> new ArrayList<>())
-                        .add(operation);
+                deletes.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
             } else if (operation.kind() != Kind.INCREMENT && operation.argument() != null) {
-                writes.computeIfAbsent(operation.key(), key -> new ArrayList<>())
-                        .add(operation);
+                writes.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
             }
         }
         int acknowledged = 0;

@@ -87,7 +87,7 @@ public final class PerKeyChecks {
             boolean irrelevant =
                     operation.outcome() == Outcome.FAIL || (operation.outcome() == Outcome.UNKNOWN && !writes);
             if (supported.test(operation.kind()) && !irrelevant) {
-                keys.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
+                keys.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
             } else if (writes && !irrelevant) {
                 unsupportedWrites.putIfAbsent(operation.key(), operation);
             }

@@ -44,7 +44,7 @@ public final class DataExport {
         deployment.requireManaged(portable ? "exportPortableData(..)" : "exportData(..)");
         Path target = file.toAbsolutePath();
         try {
-            RdbFiles.replace(target, FileAccess.DEFAULT, (out, temporary) -> {
+            RdbFiles.replace(target, FileAccess.DEFAULT, (out, _) -> {
                 DefinitionCommands commands = portable ? new DefinitionCommands() : null;
                 deployment.atSafepoint(() -> write(deployment, RdbFiles.sinkOf(out), commands));
                 if (commands != null) {

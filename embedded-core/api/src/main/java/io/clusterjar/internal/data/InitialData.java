@@ -31,7 +31,7 @@ public record InitialData(UserFile location) implements DataLoader.Source {
     public boolean hasFormatOf(ServerProfile profile) {
         try {
             return Fixture.of(file()).hasFormatOf(profile);
-        } catch (IllegalArgumentException | FixtureException e) {
+        } catch (IllegalArgumentException | FixtureException _) {
             return true; // The start opens the file again, and reports this failure.
         }
     }

@@ -117,7 +117,7 @@ public final class RdbFiles {
 
     /** Replaces the file that holds the definitions of a portable RDB. */
     public static void writeCommands(Path file, FileAccess access, DefinitionCommands commands) throws IOException {
-        replace(commandsOf(file), access, (out, temporary) -> commands.writeTo(sinkOf(out)));
+        replace(commandsOf(file), access, (out, _) -> commands.writeTo(sinkOf(out)));
     }
 
     public static RdbSink sinkOf(FileOutputStream out) {
@@ -187,7 +187,7 @@ public final class RdbFiles {
         public void largeEntry(int database, byte[] key, LargeValue value, long expireAtMs) {
             count(database);
             if (value.wholeBytes() < LargeValue.MIN_BYTES) {
-                value.verify(limits, whole -> {});
+                value.verify(limits, _ -> {});
             }
         }
 

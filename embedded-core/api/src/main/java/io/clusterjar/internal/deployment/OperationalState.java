@@ -173,7 +173,7 @@ public record OperationalState(
 
     private Optional<Outage> masterOutage(NodeVitals running) {
         if (running.storage().aofError() != null || running.storage().saveBlocksWrites()) {
-            return diskError().map(error -> Outage.DISK_ERROR);
+            return diskError().map(_ -> Outage.DISK_ERROR);
         } else if (diskSpace != null && diskSpace.isFull()) {
             return Optional.of(Outage.DISK_FULL);
         }

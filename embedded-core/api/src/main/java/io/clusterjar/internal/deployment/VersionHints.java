@@ -87,7 +87,7 @@ final class VersionHints {
             String name = words.get(i);
             Optional<LaterRelease> later = LaterRelease.ofDirective(name);
             if (later.isPresent()) {
-                return later.map(release -> explainLater("The parameter " + name, profile, release, other -> false));
+                return later.map(release -> explainLater("The parameter " + name, profile, release, _ -> false));
             }
             KnownModule owner = KnownModule.ofParameter(name);
             if (owner != null && !modules.has(owner.id())) {

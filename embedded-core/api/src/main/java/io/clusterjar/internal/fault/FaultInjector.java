@@ -267,8 +267,8 @@ public final class FaultInjector {
 
     /** Exchanges the addresses of two groups, pair by pair. */
     private @Nullable Fault swap(FaultValue fault) {
-        List<Server> first = servers(fault, "node", node -> true);
-        List<Server> second = servers(fault, "swapWith", node -> true);
+        List<Server> first = servers(fault, "node", _ -> true);
+        List<Server> second = servers(fault, "swapWith", _ -> true);
         if (first.isEmpty() || first.size() != second.size() || !Collections.disjoint(first, second)) {
             if (step) {
                 return null;

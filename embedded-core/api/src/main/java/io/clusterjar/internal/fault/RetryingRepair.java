@@ -34,7 +34,7 @@ final class RetryingRepair implements Fault {
         } catch (RedisErrorException e) {
             node.deployment().note(node.name() + " rejected " + String.join(" ", args) + ": " + e.getMessage());
             return false;
-        } catch (FaultyDisk.InjectedDiskException e) {
+        } catch (FaultyDisk.InjectedDiskException _) {
             return false; // the node could not persist the change and exits
         }
     }

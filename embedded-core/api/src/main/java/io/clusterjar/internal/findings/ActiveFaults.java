@@ -82,6 +82,6 @@ final class ActiveFaults {
                 }
             }
         }
-        return active.values().stream().reduce("", (earlier, later) -> later);
+        return active.values().stream().reduce("", (_, later) -> later);
     }
 }

@@ -82,7 +82,7 @@ final class DuplicateSearch {
             firstRequestNs.putIfAbsent(Connection.of(request), request.atNs());
             var same = matters(request) ? executions.get(Repetition.signature(request)) : null;
             if (same != null && survives.test(request)) {
-                same.computeIfAbsent(Connection.of(request), unused -> new ArrayDeque<>())
+                same.computeIfAbsent(Connection.of(request), _ -> new ArrayDeque<>())
                         .add(request);
             }
         }

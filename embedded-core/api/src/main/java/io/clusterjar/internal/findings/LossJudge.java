@@ -151,7 +151,7 @@ final class LossJudge {
                 atNs,
                 term == null ? "" : term.id(),
                 imported == null ? discarded.confirmedBy : List.of(),
-                (succession, id) -> isKept(handoverOf(succession), position, trail));
+                (succession, _) -> isKept(handoverOf(succession), position, trail));
     }
 
     /** A restart before the write's term is irrelevant. In virtual time, both can have the same timestamp. */

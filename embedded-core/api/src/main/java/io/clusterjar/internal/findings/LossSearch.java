@@ -39,7 +39,7 @@ final class LossSearch {
         for (Move move : moves) {
             if (move.concernsOneKey()) {
                 movesByKey
-                        .computeIfAbsent(move.keyHash(), unused -> new ArrayList<>())
+                        .computeIfAbsent(move.keyHash(), _ -> new ArrayList<>())
                         .add(move);
             } else {
                 slotMoves.add(move);

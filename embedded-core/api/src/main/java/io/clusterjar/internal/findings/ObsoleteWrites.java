@@ -49,8 +49,8 @@ final class ObsoleteWrites {
             endFlushedKeys(write, lostNs);
             return;
         }
-        Map<Long, Lifetime> keys = lifetimes.computeIfAbsent(
-                new Branch(write.node(), write.database(), lostNs), unused -> new HashMap<>());
+        Map<Long, Lifetime> keys =
+                lifetimes.computeIfAbsent(new Branch(write.node(), write.database(), lostNs), _ -> new HashMap<>());
         long deadlineNs = Math.max(lostNs, write.atNs());
         for (KeyChange key : write.keys()) {
             if (!key.isWritten()) {
@@ -91,7 +91,7 @@ final class ObsoleteWrites {
     private void close(long keyHash, Lifetime lifetime) {
         if (lifetime.endNs > lifetime.deadlineNs) {
             for (RecordedRequest write : lifetime.writes) {
-                significant.computeIfAbsent(write, unused -> new HashSet<>()).add(keyHash);
+                significant.computeIfAbsent(write, _ -> new HashSet<>()).add(keyHash);
             }
         }
     }

@@ -112,7 +112,7 @@ public final class InProcessLink {
                     stream.disconnect();
                 }
             });
-        } catch (RuntimeClosedException e) {
+        } catch (RuntimeClosedException _) {
             assert launcher.runtime().isClosed(); // which has closed every connection
         }
     }

@@ -295,7 +295,7 @@ public final class Launcher implements AutoCloseable {
         node.addresses().setFirstPort(port);
         try {
             lifecycle.launch(node);
-        } catch (UncheckedIOException e) { // the port is in use; any other cause fails the second launch too
+        } catch (UncheckedIOException _) { // the port is in use; any other cause fails the second launch too
             runtime.releasePorts(node.name());
             node.addresses().setFirstPort(0);
             lifecycle.launch(node);

@@ -351,7 +351,7 @@ public final class ManagedNode {
                 lastStatus = redisInstance.status();
                 lastShardId = shardId();
             }
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             lastStatus = NodeStatus.NONE; // the node must stop regardless
         } finally {
             markDown();

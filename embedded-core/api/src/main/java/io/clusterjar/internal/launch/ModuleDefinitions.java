@@ -13,8 +13,7 @@ public final class ModuleDefinitions {
 
     /** Copies the definitions of a node. */
     public ModuleDefinitions(ManagedNode node) {
-        RestoreCommands converter =
-                new RestoreCommands(node.profile().rdbDialect(), (args, database) -> commands.add(args));
+        RestoreCommands converter = new RestoreCommands(node.profile().rdbDialect(), (args, _) -> commands.add(args));
         valuesOf(node).forEach(converter::moduleAuxiliary);
     }
 

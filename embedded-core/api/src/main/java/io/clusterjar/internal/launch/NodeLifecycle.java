@@ -163,7 +163,7 @@ public final class NodeLifecycle {
     private static void recordChanges(StateMonitor monitor, NodeHost host) {
         try {
             monitor.recordChanges();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             host.memory().await();
             monitor.recordState();
         }

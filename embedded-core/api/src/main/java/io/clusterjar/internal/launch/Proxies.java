@@ -78,7 +78,7 @@ public final class Proxies {
         }
         try {
             lifecycle.launch(proxy);
-        } catch (UncheckedIOException e) { // its port was taken while it was down
+        } catch (UncheckedIOException _) { // its port was taken while it was down
             remove(proxy);
             return;
         }

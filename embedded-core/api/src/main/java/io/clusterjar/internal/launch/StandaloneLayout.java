@@ -107,7 +107,7 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
         List<SavedRole> roles = new ArrayList<>(previous);
         breakCycles(roles, SavedRole::demoted);
         breakCycles(roles, role -> !role.down()); // the flag may be missing if the node was restarted meanwhile
-        breakCycles(roles, role -> true);
+        breakCycles(roles, _ -> true);
         return roles;
     }
 

@@ -122,8 +122,7 @@ public final class ExternalServers {
                     .withKind(
                             NodeDefinition.Kind.EXTERNAL,
                             server,
-                            (ports, config, address, trace, control) ->
-                                    new ExternalNode(this, ports, address, control)));
+                            (ports, _, address, _, control) -> new ExternalNode(this, ports, address, control)));
         }
         return definitions;
     }
@@ -218,7 +217,7 @@ public final class ExternalServers {
     private static String ip(Address address) {
         try {
             return InetAddress.getByName(address.host()).getHostAddress();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return address.host(); // unresolvable, so compare by name
         }
     }

@@ -89,7 +89,7 @@ final class GuardedProcess {
                     .waitFor(KILL_TIMEOUT_S, TimeUnit.SECONDS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -98,7 +98,7 @@ final class GuardedProcess {
     boolean awaitExit(long time, TimeUnit unit) {
         try {
             return guard.waitFor(time, unit);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

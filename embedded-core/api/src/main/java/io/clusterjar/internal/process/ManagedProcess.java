@@ -239,7 +239,7 @@ final class ManagedProcess {
     boolean hasInitialUsers() {
         try {
             return controller().users().equals(initialSettings.users());
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return false;
         }
     }

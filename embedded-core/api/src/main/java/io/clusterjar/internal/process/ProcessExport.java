@@ -89,7 +89,7 @@ public final class ProcessExport {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < payloads.size(); i++) {
             boolean isWritten = i == 0;
-            FunctionsPayload.decode(payloads.get(i), bytes -> {}, source -> {
+            FunctionsPayload.decode(payloads.get(i), _ -> {}, source -> {
                 if (names.add(LibraryHeader.of(source).name()) && !isWritten) {
                     writer.function(source);
                 }

@@ -33,8 +33,7 @@ public final class ProcessServers {
         int number = ++nodes;
         return planned.withKind(
                 NodeDefinition.Kind.PROCESS,
-                (ports, config, address, trace, control) ->
-                        new ProcessNode(this, number, ports, config, address, control));
+                (ports, config, address, _, control) -> new ProcessNode(this, number, ports, config, address, control));
     }
 
     /** Returns the content of a nodes.conf in the format of the executable. */

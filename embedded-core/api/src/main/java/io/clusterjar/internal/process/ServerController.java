@@ -280,7 +280,7 @@ final class ServerController {
             return reply instanceof List<?> pair && pair.size() == 2
                     ? Integer.parseInt(String.valueOf(pair.get(1)))
                     : fallback;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return fallback;
         }
     }

@@ -49,7 +49,7 @@ public final class AtomicSlotMigration {
         requireSupport(target);
         Map<Server, SlotSet> bySource = new LinkedHashMap<>();
         for (int slot : slots) {
-            bySource.computeIfAbsent(cluster.masterOfSlot(slot), owner -> new SlotSet())
+            bySource.computeIfAbsent(cluster.masterOfSlot(slot), _ -> new SlotSet())
                     .set(slot);
         }
         bySource.remove(target);

@@ -119,7 +119,7 @@ public final class ClusterOperator {
         cancelMigrationsTo(node);
         if (node.isRunning() && node.isMaster()) {
             List<Server> masters = cluster.masters();
-            move(masters, SlotBalancer.drain(slotsOf(masters), masters.indexOf(node)), progress -> {});
+            move(masters, SlotBalancer.drain(slotsOf(masters), masters.indexOf(node)), _ -> {});
         }
         requireNoSlots(node);
         for (Server orphan : orphans) {
@@ -164,7 +164,7 @@ public final class ClusterOperator {
                     slots.stream()
                             .map(slot -> new SlotMover.Move(slot, cluster.masterOfSlot(slot)))
                             .toList(),
-                    progress -> {});
+                    _ -> {});
         }
     }
 

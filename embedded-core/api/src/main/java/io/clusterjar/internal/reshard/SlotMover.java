@@ -72,7 +72,7 @@ public final class SlotMover implements AutoCloseable {
      */
     ReshardProgress movePipelined(List<Move> moves) {
         if (!cluster.launcher().runtime().followsRealTime()) {
-            return move(moves, progress -> {});
+            return move(moves, _ -> {});
         }
         cancelConflicting(moves);
         reopenAfterFailover(moves);

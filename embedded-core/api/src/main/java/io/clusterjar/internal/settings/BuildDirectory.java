@@ -29,7 +29,7 @@ public final class BuildDirectory {
         }
         try {
             return findAbove(Path.of(source.getLocation().toURI()));
-        } catch (URISyntaxException | RuntimeException e) {
+        } catch (URISyntaxException | RuntimeException _) {
             return Optional.empty(); // the class was not loaded from a file
         }
     }
@@ -46,7 +46,7 @@ public final class BuildDirectory {
     private static Optional<Path> parsePath(String entry) {
         try {
             return Optional.of(Path.of(entry).toAbsolutePath());
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return Optional.empty();
         }
     }

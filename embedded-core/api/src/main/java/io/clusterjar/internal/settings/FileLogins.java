@@ -43,7 +43,7 @@ final class FileLogins {
      */
     void apply(ServerConfig config, ConfigDraft options, String written, @Nullable AclImport acl) {
         users = acl;
-        PasswordOption option = new PasswordOption(config.text(ConfigKey.REQUIREPASS), true, old -> true);
+        PasswordOption option = new PasswordOption(config.text(ConfigKey.REQUIREPASS), true, _ -> true);
         if (acl != null && areOfMachines()) {
             acl.applyInProduction(options.sets(ConfigKey.REQUIREPASS));
             option = PasswordOption.NONE;

@@ -141,7 +141,7 @@ public final class MachineAddresses {
     private static Optional<String> resolve(String host) {
         try {
             return Optional.of(IpFormat.format(InetAddress.getByName(host)));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return Optional.empty(); // a name that only the clients resolve is not a host of this machine
         }
     }

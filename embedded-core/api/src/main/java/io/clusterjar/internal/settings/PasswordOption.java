@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  */
 record PasswordOption(String password, boolean supplies, Predicate<String> replaces) {
     /** Changes nothing, because the option is absent or selects a user. */
-    static final PasswordOption NONE = new PasswordOption("", false, written -> false);
+    static final PasswordOption NONE = new PasswordOption("", false, _ -> false);
 
     /** Returns the password for a login of the files. Each argument is empty if the files lack it. */
     String passwordFor(String user, String written) {

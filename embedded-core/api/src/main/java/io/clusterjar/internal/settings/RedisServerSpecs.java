@@ -184,7 +184,7 @@ public final class RedisServerSpecs {
                 addresses.add(new Address(
                         text.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", ""),
                         Integer.parseInt(text.substring(colon + 1))));
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 colon = -1;
             }
             if (colon < 1) {

@@ -58,8 +58,7 @@ public record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<
         }
         SentinelLayout other = new SentinelLayout(
                 names.subList(0, masters), replicas, shape.quorums().subList(0, masters), shape.options());
-        return new SentinelGroupSpec(
-                other, config, ports.stream().map(port -> 0).toList(), runsScripts);
+        return new SentinelGroupSpec(other, config, ports.stream().map(_ -> 0).toList(), runsScripts);
     }
 
     @Override

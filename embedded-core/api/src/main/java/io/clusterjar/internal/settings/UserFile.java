@@ -98,7 +98,7 @@ public final class UserFile {
         }
         try {
             return Path.of(url.toURI());
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Path.of(url.getPath()); // some class loaders do not escape their URLs
         }
     }

@@ -83,13 +83,13 @@ public final class ClientLanes {
                 0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text);
         added.add(write);
         Keys key = Keys.of(write);
-        lostAtNs.computeIfAbsent(key.stem(), absent -> new TreeMap<>())
-                .computeIfAbsent(key.first(), absent -> new TreeSet<>())
+        lostAtNs.computeIfAbsent(key.stem(), _ -> new TreeMap<>())
+                .computeIfAbsent(key.first(), _ -> new TreeSet<>())
                 .add(acknowledgedNs);
     }
 
     private TimelineLane node(String name) {
-        return lanes.computeIfAbsent(name, absent -> new TimelineLane(name, TimelineLane.Type.NODE));
+        return lanes.computeIfAbsent(name, _ -> new TimelineLane(name, TimelineLane.Type.NODE));
     }
 
     private TimelineLane client(String name) {
@@ -98,7 +98,7 @@ public final class ClientLanes {
             return lane.type() == TimelineLane.Type.NODE ? client(name + " (client)") : lane;
         }
         String laneName = lanes.size() - recording.lanes().size() < MAX_LANES ? name : OTHERS;
-        return lanes.computeIfAbsent(laneName, absent -> new TimelineLane(laneName, TimelineLane.Type.CLIENT));
+        return lanes.computeIfAbsent(laneName, _ -> new TimelineLane(laneName, TimelineLane.Type.CLIENT));
     }
 
     /**

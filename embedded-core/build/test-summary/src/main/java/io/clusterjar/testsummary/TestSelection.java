@@ -105,7 +105,7 @@ public final class TestSelection {
     /** Writes the test classes that each Maven run must skip. Maven also visits the modules that it only builds. */
     void writeExclusions() throws IOException {
         for (Project project : projects) {
-            writeExclusions(project, "excluded-from-changed.txt", test -> changed.contains(project.directory()));
+            writeExclusions(project, "excluded-from-changed.txt", _ -> changed.contains(project.directory()));
             writeExclusions(project, "excluded-from-others.txt", test -> runsWithOthers(project, test));
         }
     }

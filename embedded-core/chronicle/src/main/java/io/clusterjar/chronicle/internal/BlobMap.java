@@ -125,7 +125,7 @@ final class BlobMap {
     private static @Nullable ChronicleMap<Long, byte[]> tryOpen(Path file, MapSize size) {
         try {
             return builder(size).createPersistedTo(file.toFile());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return null;
         }
     }

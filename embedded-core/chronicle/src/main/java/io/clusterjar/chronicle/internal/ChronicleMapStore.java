@@ -163,7 +163,7 @@ final class ChronicleMapStore implements BlobStore {
         }
         try {
             maps.add(BlobMap.create(file(maps.size()), size));
-        } catch (UncheckedIOException e) { // disk full: the value stays on the heap
+        } catch (UncheckedIOException _) { // disk full: the value stays on the heap
             rejections = 1;
             return false;
         }
@@ -248,7 +248,7 @@ final class ChronicleMapStore implements BlobStore {
     void release() {
         if (opening != null) {
             // A failure to open no longer matters.
-            opening.handle((nothing, failure) -> failure == null).join();
+            opening.handle((_, failure) -> failure == null).join();
             opening = null;
         }
         closeMaps();

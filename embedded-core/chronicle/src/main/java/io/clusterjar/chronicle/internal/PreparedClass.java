@@ -40,9 +40,9 @@ final class PreparedClass {
                 }
                 return true;
             }
-        } catch (LinkageError e) {
+        } catch (LinkageError _) {
             return isDefined(loader); // another node or the application defined it first
-        } catch (ReflectiveOperationException | IOException e) {
+        } catch (ReflectiveOperationException | IOException _) {
             return false; // Chronicle will compile it
         }
     }
@@ -51,7 +51,7 @@ final class PreparedClass {
         try {
             Class.forName(PACKAGE + "." + CLASS, false, loader);
             return true;
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return false;
         }
     }

@@ -84,7 +84,7 @@ public final class ConnectionOptions {
             // Beside CLUSTERJAR_URL, the variable is the token of that URL and not of the deployment that --name
             // selects.
             Optional<String> variable = context.variable("CLUSTERJAR_TOKEN")
-                    .filter(ignored -> context.variable("CLUSTERJAR_URL").isEmpty());
+                    .filter(_ -> context.variable("CLUSTERJAR_URL").isEmpty());
             return client(file.url(), given.or(() -> variable).orElse(file.token()));
         }
         URI uri = parseUrl(address.get());
@@ -123,7 +123,7 @@ public final class ConnectionOptions {
                 throw new UsageException(invalid);
             }
             return uri;
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             throw new UsageException(invalid);
         }
     }

@@ -33,7 +33,7 @@ public final class Supervisor {
         while (!interrupted.await(1, TimeUnit.SECONDS)) {
             try {
                 deployment.servers().forEach(this::check);
-            } catch (DeploymentClosedException e) {
+            } catch (DeploymentClosedException _) {
                 return; // the JVM is shutting down
             }
         }

@@ -40,7 +40,7 @@ final class MachineCommand implements Callable<Integer> {
     }
 
     static void addTo(CommandSpec edge, Context context) {
-        new MachineCommand(context, (member, peer, json) -> add(member, peer))
+        new MachineCommand(context, (member, peer, _) -> add(member, peer))
                 .registerWithMachine(
                         edge,
                         "add-machine",
@@ -54,7 +54,7 @@ final class MachineCommand implements Callable<Integer> {
                         "Move the slots and replicas of a machine to the others.",
                         "The machine can be down, if its masters have failed over. The command waits up to 10s for"
                                 + " its outbox, and names the events that are left.");
-        new MachineCommand(context, (member, peer, json) -> acceptDataLoss(member))
+        new MachineCommand(context, (member, _, _) -> acceptDataLoss(member))
                 .register(
                         edge,
                         "accept-data-loss",

@@ -82,7 +82,7 @@ public final class Browser implements AutoCloseable {
     /** Creates an owner-only file. Sandboxed browsers on Linux can read neither /tmp nor hidden files. */
     private Path createPage(String osName) throws IOException {
         Optional<Path> home = context.variable("HOME")
-                .filter(ignored -> osName.startsWith("Linux"))
+                .filter(_ -> osName.startsWith("Linux"))
                 .map(Path::of)
                 .filter(directory -> Files.isDirectory(directory) && Files.isWritable(directory));
         return OwnerOnly.createTempFile(

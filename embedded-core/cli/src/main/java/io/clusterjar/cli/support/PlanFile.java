@@ -29,7 +29,7 @@ public final class PlanFile {
             return TextDecoder.utf8(name, TextDecoder.byteString(name, bytes).replaceAll("(?md)^[ \\t]*#.*", ""));
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new UsageException(option + "=" + file + " does not exist");
         } catch (IOException e) {
             throw new UsageException(option + "=" + file + " cannot be read: " + e);

@@ -47,7 +47,7 @@ public final class ShutdownGuard implements AutoCloseable {
     public void awaitStop() {
         try {
             stop.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -66,7 +66,7 @@ public final class ShutdownGuard implements AutoCloseable {
                 System.err.println(
                         "clusterjar: exiting, although the clean-up did not finish in " + limitSeconds + "s");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

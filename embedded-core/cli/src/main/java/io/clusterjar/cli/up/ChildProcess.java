@@ -88,7 +88,7 @@ final class ChildProcess implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }
             return true;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

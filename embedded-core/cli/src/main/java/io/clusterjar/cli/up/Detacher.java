@@ -57,8 +57,8 @@ final class Detacher {
                     .thenCombine(relay(process.getErrorStream(), context.err()), Boolean::logicalAnd)
                     .thenCompose(marked -> marked
                             ? CompletableFuture.completedFuture(true)
-                            : process.onExit().thenApply(exited -> false));
-            var unused = ready.whenComplete((result, failure) -> context.stop().countDown());
+                            : process.onExit().thenApply(_ -> false));
+            var unused = ready.whenComplete((_, _) -> context.stop().countDown());
             guard.awaitStop();
             try {
                 if (ready.getNow(false)) {

@@ -114,7 +114,7 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Creates the command. */
     public UpCommand(Context context) {
-        this(context, api -> {});
+        this(context, _ -> {});
     }
 
     /** Creates the command with an action that runs once the API is up, before the addresses are printed. */
@@ -236,7 +236,7 @@ public final class UpCommand implements Callable<Integer> {
                 new Supervisor(deployment, restartSeconds, log).watch(context.stop());
             }
             guard.awaitStop();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

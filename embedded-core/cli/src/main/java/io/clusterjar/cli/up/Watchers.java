@@ -67,7 +67,7 @@ final class Watchers implements AutoCloseable {
                         do {
                             task.run();
                         } while (!stop.await(delayMs, TimeUnit.MILLISECONDS));
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 },
@@ -86,7 +86,7 @@ final class Watchers implements AutoCloseable {
             for (Thread thread : threads) {
                 thread.join(MAX_JOIN_MS);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -85,8 +85,7 @@ final class CommandRunner implements SessionState {
 
     /** Runs a command whose arguments have one character per byte. A refusal names the request's {@code field}. */
     Outcome run(ServerNode first, List<String> args, String field, boolean followRedirects) {
-        NodeDirectory<ServerNode> directory =
-                (host, port, from) -> ViewTransport.nodeAt(deployment, viewFor(from), port);
+        NodeDirectory<ServerNode> directory = (_, port, from) -> ViewTransport.nodeAt(deployment, viewFor(from), port);
         Route.Policy limits = new Route.Policy(followRedirects ? MAX_REDIRECTS : 0, 0, true);
         Route<ServerNode> route = new Route<>(limits, directory, new SlotMap<>(), SlotMap.NO_SLOT, first);
         List<String> redirects = new ArrayList<>();
@@ -131,7 +130,7 @@ final class CommandRunner implements SessionState {
             if (!lock.tryLock(MAX_QUEUE_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw ApiException.tooMany("Too many commands are waiting for their replies");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ApiException.conflict("The command was cancelled");
         }

@@ -20,7 +20,7 @@ final class Pacer {
             while (confirmed < announced && !stopped) {
                 wait();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ApiException.conflict("The request was interrupted while the clock was being advanced");
         }
@@ -33,7 +33,7 @@ final class Pacer {
             if (!isAwaited() && !stopped) {
                 wait(atMost.toMillis());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             stop();
         }

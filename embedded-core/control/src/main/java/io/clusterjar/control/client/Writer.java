@@ -53,7 +53,7 @@ final class Writer {
             return runs.stream()
                     .filter(run -> run.outcome() != Outcome.ACKNOWLEDGED)
                     .map(WriteRun::detail)
-                    .reduce((first, second) -> second);
+                    .reduce((_, second) -> second);
         }
     }
 

@@ -132,7 +132,7 @@ public final class Writers implements SessionState {
         if (deleted.contains(view)) {
             throw ApiException.conflict("Client " + view.name() + " was deleted");
         }
-        return writers.computeIfAbsent(view.name(), name -> new Writer(view));
+        return writers.computeIfAbsent(view.name(), _ -> new Writer(view));
     }
 
     /** Starts continuous writing, or changes its target and interval. */

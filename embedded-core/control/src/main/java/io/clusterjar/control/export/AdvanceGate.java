@@ -46,7 +46,7 @@ final class AdvanceGate implements SessionState {
                 throw ApiException.conflict("The clock is still being advanced after " + Durations.cli(maxDelay)
                         + ". Retry when that request has ended");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ApiException.conflict("The request was interrupted while the clock was being advanced");
         }

@@ -62,8 +62,7 @@ public final class ExportRoutes {
         if (route.path().equals("/v1/await")) {
             return handleObserved(route, request); // its condition may hold only during the advance
         }
-        AdvanceGate gate =
-                request.session().state(AdvanceGate.class, session -> new AdvanceGate(AdvanceGate.MAX_DELAY));
+        AdvanceGate gate = request.session().state(AdvanceGate.class, _ -> new AdvanceGate(AdvanceGate.MAX_DELAY));
         return route.path().equals("/v1/clock/advance")
                 ? gate.advance(() -> handleObserved(route, request))
                 : gate.change(() -> handleObserved(route, request));

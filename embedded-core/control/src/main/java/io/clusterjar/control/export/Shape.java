@@ -168,7 +168,7 @@ record Shape(
                 values.putAll(readNow(command, notes));
                 return true;
             });
-        } catch (AwaitTimeoutException e) {
+        } catch (AwaitTimeoutException _) {
             notes.add("A node was busy, so this test uses the default settings.");
         }
         return values;

@@ -140,11 +140,11 @@ final class FaultKinds {
                 .forEach(type -> parameters(type)
                         .filter(parameter -> parameter.group().equals(group))
                         .forEach(parameter -> {
-                            byName.computeIfAbsent(parameter.name(), name -> new ArrayList<>())
+                            byName.computeIfAbsent(parameter.name(), _ -> new ArrayList<>())
                                     .add(parameter);
                             kindsByMeaning
-                                    .computeIfAbsent(parameter.name(), name -> new LinkedHashMap<>())
-                                    .computeIfAbsent(parameter.description(), text -> new ArrayList<>())
+                                    .computeIfAbsent(parameter.name(), _ -> new LinkedHashMap<>())
+                                    .computeIfAbsent(parameter.description(), _ -> new ArrayList<>())
                                     .add(type.name());
                         }));
         List<Property> fields = new ArrayList<>();

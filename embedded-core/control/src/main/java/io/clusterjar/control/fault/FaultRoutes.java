@@ -93,7 +93,7 @@ public final class FaultRoutes {
                         .created()
                         .json(FaultKinds.request(), Injected.class, (request, body) -> inject(request.session(), body)),
                 Route.get("/v1/fault-kinds", "Lists the kinds of fault with their parameters")
-                        .json(FaultKinds.KindList.class, request -> FaultKinds.list()),
+                        .json(FaultKinds.KindList.class, _ -> FaultKinds.list()),
                 Route.delete("/v1/faults", "Heals all faults and restarts stopped nodes; keeps the clock's settings")
                         .json(ActionResult.class, request -> healAll(request.session())),
                 Route.get("/v1/faults/{id}", "Returns an active fault")

@@ -189,7 +189,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         Code code = NETWORK.call("messages", fault.isSet("types") ? fault.get("types", List.class) : List.of());
         code = fault.isSet("a") ? code.call("from", endpoints("a")) : code;
         code = fault.isSet("b") ? code.call("to", endpoints("b")) : code;
-        return Optional.of(code).filter(unused -> isRedisNodes("a") && isRedisNodes("b"));
+        return Optional.of(code).filter(_ -> isRedisNodes("a") && isRedisNodes("b"));
     }
 
     private Optional<Code> request() {
@@ -226,7 +226,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
             case "moved", "ask" -> one(effect).map(node -> when.call(method, node));
             default -> Optional.of(when.call(method, value));
         };
-        return call.filter(unused -> isRedisNodes("nodes"));
+        return call.filter(_ -> isRedisNodes("nodes"));
     }
 
     private Optional<Endpoint> one(String parameter) {

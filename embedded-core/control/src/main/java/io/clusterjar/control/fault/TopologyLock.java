@@ -23,7 +23,7 @@ public final class TopologyLock implements SessionState {
 
     /** Runs an operation once the earlier ones have ended, or throws a 409 error after {@link #MAX_WAIT}. */
     public static <T> T call(Session session, Supplier<T> operation) {
-        ReentrantLock lock = session.state(TopologyLock.class, unused -> new TopologyLock()).lock;
+        ReentrantLock lock = session.state(TopologyLock.class, _ -> new TopologyLock()).lock;
         try {
             if (!lock.tryLock(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw ApiException.conflict(

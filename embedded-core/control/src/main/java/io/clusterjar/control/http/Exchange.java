@@ -136,7 +136,7 @@ final class Exchange {
         body.flush();
         try {
             writer.writeTo(body);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         body.close();

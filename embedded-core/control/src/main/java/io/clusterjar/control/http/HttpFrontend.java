@@ -127,7 +127,7 @@ public final class HttpFrontend implements AutoCloseable {
     private boolean awaitClose(Duration timeout) {
         try {
             return closed.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return true;
         }
@@ -147,7 +147,7 @@ public final class HttpFrontend implements AutoCloseable {
                                     + "s after the control API was closed");
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupted = true;
         }
         if (interrupted) {

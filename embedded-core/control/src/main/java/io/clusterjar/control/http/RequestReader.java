@@ -62,9 +62,9 @@ final class RequestReader {
         try {
             request.setHeaders(AbstractMessageParser.parseHeaders(
                     buffer, in, CONFIG.getMaxHeaderCount(), CONFIG.getMaxLineLength(), LazyLineParser.INSTANCE));
-        } catch (MessageConstraintException e) {
+        } catch (MessageConstraintException _) {
             throw tooLarge(431, "The headers exceed " + MAX_HEADERS + " fields or " + MAX_HEADER_BYTES + " bytes");
-        } catch (HttpException e) { // Its message may contain the token.
+        } catch (HttpException _) { // Its message may contain the token.
             throw malformed("A header does not have the form Name: value");
         }
     }
@@ -126,9 +126,9 @@ final class RequestReader {
             }
             request = new BasicHttpRequest(line.getMethod(), null, null, target.group(1));
             request.setVersion(line.getProtocolVersion());
-        } catch (MessageConstraintException e) {
+        } catch (MessageConstraintException _) {
             throw urlTooLong();
-        } catch (HttpException e) {
+        } catch (HttpException _) {
             throw invalidLine(text);
         }
     }

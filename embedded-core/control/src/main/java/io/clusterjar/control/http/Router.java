@@ -42,7 +42,7 @@ public final class Router {
     public JsonNode call(Session session, String method, String target, @Nullable Object body) {
         Target parsed = Target.parse(target.getBytes(StandardCharsets.UTF_8));
         String text = body == null ? "" : body instanceof String json ? json : Json.write(body);
-        Reply reply = run(find(method, parsed), session, parsed, name -> Optional.empty(), text);
+        Reply reply = run(find(method, parsed), session, parsed, _ -> Optional.empty(), text);
         if (reply instanceof Reply.Value value) {
             return Json.tree(value.value());
         }

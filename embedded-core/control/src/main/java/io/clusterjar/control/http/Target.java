@@ -78,7 +78,7 @@ record Target(List<String> segments, Map<String, String> query) {
         if (type == Long.class || type == Integer.class) {
             try {
                 return type == Long.class ? (Object) Long.valueOf(text) : (Object) Integer.valueOf(text);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw ApiException.invalid(name, name + "=" + ApiException.quote(text) + " is not an integer in range");
             }
         }
@@ -111,7 +111,7 @@ record Target(List<String> segments, Map<String, String> query) {
         }
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             throw malformed(text, "is not UTF-8; percent-encode its UTF-8 bytes");
         }
     }

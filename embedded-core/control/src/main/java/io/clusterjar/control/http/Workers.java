@@ -39,7 +39,7 @@ final class Workers implements Executor {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 this::newThread,
-                (task, unused) -> awaitFreeThread(task));
+                (task, _) -> awaitFreeThread(task));
     }
 
     /** Runs one exchange, which starts by reading the request. Blocks the acceptor while no thread is free. */
@@ -106,7 +106,7 @@ final class Workers implements Executor {
                     return;
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         throw new RejectedExecutionException("The server is closing");

@@ -158,7 +158,7 @@ final class JournalRoutes {
         RequestPattern pattern = request.query("access", Access.class)
                 .map(access -> access == Access.READS ? RequestPattern.reads() : RequestPattern.writes())
                 .orElse(RequestPattern.anyRequest());
-        pattern = narrow(request, pattern, "commands", (all, text) -> {
+        pattern = narrow(request, pattern, "commands", (_, text) -> {
             if (request.query("access", Access.class).isPresent()) {
                 throw ApiException.invalid("access", "access cannot be combined with `commands`");
             }

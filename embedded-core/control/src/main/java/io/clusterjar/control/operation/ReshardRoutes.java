@@ -191,7 +191,7 @@ final class ReshardRoutes {
         });
         ReshardProgress done = weights.isEmpty()
                 ? cluster.rebalance()
-                : Fields.attribute("weights", () -> cluster.rebalance(weights, progress -> {}));
+                : Fields.attribute("weights", () -> cluster.rebalance(weights, _ -> {}));
         return new ReshardResult(
                 done.keys(), done.slots(), null, session.actions().add(new Rebalance(weights)));
     }

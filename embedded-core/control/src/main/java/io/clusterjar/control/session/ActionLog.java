@@ -22,7 +22,7 @@ public final class ActionLog {
 
     ActionLog(LongSupplier timeMs, TopologyStrategy topology) {
         this.timeMs = timeMs;
-        java = new JavaWriter(topology, variable -> true);
+        java = new JavaWriter(topology, _ -> true);
     }
 
     /** Appends an action and returns it. Its Java uses only variables that actions in the log declare. */

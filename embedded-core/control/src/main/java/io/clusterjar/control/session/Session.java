@@ -63,7 +63,7 @@ public final class Session implements AutoCloseable {
 
     /** Returns the holder of the session of the running demo. */
     public DemoHolder demo() {
-        return state(DemoHolder.class, session -> new DemoHolder());
+        return state(DemoHolder.class, _ -> new DemoHolder());
     }
 
     /** Returns the cluster time since the start or the last reset. */

@@ -95,7 +95,7 @@ record NodeInfo(
             return withoutDetails(node, own.id().isEmpty() ? null : own.id(), Type.REDIS, shard, version);
         }
         boolean replica = own.role() == NodeRole.REPLICA;
-        Optional<ClusterNode> master = own.master().filter(unused -> replica);
+        Optional<ClusterNode> master = own.master().filter(_ -> replica);
         return new NodeInfo(
                 node.name(),
                 own.id(),

@@ -38,7 +38,7 @@ final class ShardIndexes implements SessionState {
         Map<ClusterNode, Integer> assigned = new HashMap<>();
         for (ClusterNode node : snapshots.keySet()) {
             ClusterNode root = rootOf(node, snapshots);
-            int index = assigned.computeIfAbsent(root, unused -> indexOf(root, snapshots, known));
+            int index = assigned.computeIfAbsent(root, _ -> indexOf(root, snapshots, known));
             known.putIfAbsent(root, index);
             assigned.put(node, index);
         }

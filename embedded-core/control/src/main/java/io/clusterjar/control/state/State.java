@@ -46,7 +46,7 @@ record State(
     static State of(Session session) {
         // The session's locks are taken first, because their other holders may be waiting for a safepoint.
         TopologyReader topology = new TopologyReader(session);
-        LossCounts losses = session.state(LossCounts.class, unused -> new LossCounts(System::nanoTime));
+        LossCounts losses = session.state(LossCounts.class, _ -> new LossCounts(System::nanoTime));
         WriterActivity writers = session.state(WriterActivity.class, WriterActivity::new);
         int actions = session.actions().size();
         RedisDeployment deployment = session.deployment();

@@ -83,7 +83,7 @@ public final class StateRoutes {
     private static long parseEventId(String text) {
         try {
             return Long.parseLong(text.strip());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw ApiException.invalid(
                     LAST_EVENT_ID, LAST_EVENT_ID + "=" + ApiException.quote(text) + " is not an integer");
         }

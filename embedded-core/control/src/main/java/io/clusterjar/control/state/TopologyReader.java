@@ -30,7 +30,7 @@ final class TopologyReader {
     TopologyReader(Session session) {
         deployment = session.deployment();
         topology = session.topology();
-        shards = session.state(ShardIndexes.class, unused -> new ShardIndexes());
+        shards = session.state(ShardIndexes.class, _ -> new ShardIndexes());
         if (deployment.engine() != NodeEngine.EMBEDDED) {
             deployment.nodes().forEach(node -> realVersion(node).ifPresent(version -> realVersions.put(node, version)));
         }
@@ -39,7 +39,7 @@ final class TopologyReader {
     private static Optional<String> realVersion(ClusterNode node) {
         try {
             return node.isRunning() ? Optional.of(node.version().id()) : Optional.empty();
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return Optional.empty(); // the server has just stopped, or its version has no ServerVersion constant
         }
     }

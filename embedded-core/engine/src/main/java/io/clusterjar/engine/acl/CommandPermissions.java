@@ -96,7 +96,7 @@ final class CommandPermissions {
         } else if (AclSyntax.hasWhitespace(arg) || arg.indexOf('"') >= 0 || arg.indexOf('\'') >= 0) {
             throw AclRuleException.syntax(); // Redis accepts this, then crashes when it lists the user
         } else if (command != null) {
-            firstArgs.computeIfAbsent(command, unused -> new LinkedHashSet<>()).add(AclSyntax.lower(arg));
+            firstArgs.computeIfAbsent(command, _ -> new LinkedHashSet<>()).add(AclSyntax.lower(arg));
         }
         recordRule("+" + AclSyntax.lower(name));
     }

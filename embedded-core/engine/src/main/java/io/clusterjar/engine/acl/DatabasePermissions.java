@@ -28,7 +28,7 @@ final class DatabasePermissions {
             long database;
             try {
                 database = Numbers.parseLong(Bytes.latin1(item), 0, item.length());
-            } catch (InvalidNumberException e) {
+            } catch (InvalidNumberException _) {
                 throw AclRuleException.syntax();
             }
             if (database < 0 || database > Integer.MAX_VALUE) {
@@ -73,7 +73,7 @@ final class DatabasePermissions {
             boolean allowed = index >= args.count()
                     || databases.contains(Numbers.parseLong(args.buffer(), args.offset(index), args.length(index)));
             return allowed ? ALLOWED : index;
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             return ALLOWED;
         }
     }

@@ -121,7 +121,7 @@ public final class Users {
         List<String> rules;
         try {
             rules = AclSyntax.mergeSelectors(args);
-        } catch (AclRuleException e) {
+        } catch (AclRuleException _) {
             throw AclRuleException.of("Unmatched parenthesis in selector definition");
         }
         setUser(name, List.of("reset"));

@@ -313,7 +313,7 @@ public final class ConfiguredUsers {
         List<String> rules;
         try {
             rules = AclSyntax.mergeSelectors(tokens.subList(2, tokens.size()));
-        } catch (AclRuleException e) {
+        } catch (AclRuleException _) {
             errors.append(location).append(": Unmatched parenthesis in selector definition.");
             return;
         }

@@ -308,7 +308,7 @@ final class DebugCommands {
         double micros;
         try {
             micros = Double.parseDouble(seconds) * 1_000_000;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0;
         }
         return micros >= 1 && micros < Long.MAX_VALUE ? ((long) micros - 1) / 1000 + 1 : 0;

@@ -194,7 +194,7 @@ final class DebugValues {
     static CallOutcome object(EngineCall call) {
         KeyEntry entry = stored(call);
         boolean compress = call.config().flag(ConfigKey.RDBCOMPRESSION);
-        int lengthBytes = DumpPayload.encode(call.profile().rdbDialect(), entry.value(), compress, bytes -> true).length
+        int lengthBytes = DumpPayload.encode(call.profile().rdbDialect(), entry.value(), compress, _ -> true).length
                 - DUMP_FRAME_BYTES;
         long nowSeconds = call.nowMs() / 1000;
         long idleSeconds = Math.max(0, nowSeconds - (entry.access() & 0xFFFFFFFFL));

@@ -63,7 +63,7 @@ public final class InfoSections {
 
     /** Appends to a section. */
     public void add(Name name, InfoSection section) {
-        additions.computeIfAbsent(name, absent -> new ArrayList<>()).add(section);
+        additions.computeIfAbsent(name, _ -> new ArrayList<>()).add(section);
     }
 
     /**

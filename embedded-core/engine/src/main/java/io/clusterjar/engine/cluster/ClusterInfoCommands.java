@@ -168,8 +168,7 @@ final class ClusterInfoCommands {
         Map<String, List<KnownNode>> shards = new LinkedHashMap<>();
         for (KnownNode node : state.nodes()) {
             if (!node.inHandshake()) {
-                shards.computeIfAbsent(node.shardId(), none -> new ArrayList<>())
-                        .add(node);
+                shards.computeIfAbsent(node.shardId(), _ -> new ArrayList<>()).add(node);
             }
         }
         CallOutcome outcome = reply.array(shards.size());

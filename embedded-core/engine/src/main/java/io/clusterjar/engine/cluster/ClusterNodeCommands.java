@@ -106,7 +106,7 @@ final class ClusterNodeCommands {
     private long port(int index, String kind) {
         try {
             return Numbers.parseLong(args.buffer(), args.offset(index), args.length(index));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError("ERR Invalid " + kind + " port specified: " + args.text(index));
         }
     }

@@ -88,7 +88,7 @@ final class ClusterScan {
         }
         try {
             var unused = Long.parseUnsignedLong(cursor.substring(close + 2));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new CommandError(INVALID_CURSOR);
         }
         return Slots.slotOf(args.buffer(), args.offset(1), args.length(1));

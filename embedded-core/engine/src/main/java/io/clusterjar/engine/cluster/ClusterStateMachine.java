@@ -153,7 +153,7 @@ public final class ClusterStateMachine {
         }
         try {
             drainDeferred(nowMs);
-        } catch (OutOfMemoryError e) { // the tasks are idempotent
+        } catch (OutOfMemoryError _) { // the tasks are idempotent
             ports.awaitMemory();
             drainDeferred(nowMs);
         }

@@ -143,7 +143,7 @@ public final class KeyMigrator {
             Address at = new Address(migration.options.host(), Integer.parseInt(migration.options.port()));
             boolean tls = env.config().flag(ConfigKey.TLS_CLUSTER);
             target = tls ? Listener.ofTlsClients(at) : Listener.ofClients(at);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             finish(migration, NO_CONNECTION);
             return;
         }
@@ -165,7 +165,7 @@ public final class KeyMigrator {
         try {
             socket.send(
                     migration, writer, select, env.clusterEnabled(), env.clock().nowMs());
-        } catch (UncheckedIOException e) { // too large, and nothing was sent; Redis would also reject it
+        } catch (UncheckedIOException _) { // too large, and nothing was sent; Redis would also reject it
             drop(socket);
             finish(migration, WRITING);
             return;

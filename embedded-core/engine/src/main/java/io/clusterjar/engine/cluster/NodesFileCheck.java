@@ -63,7 +63,7 @@ public final class NodesFileCheck {
         String failure = null;
         for (ServerProfile profile : ServerProfile.values()) {
             try {
-                NodesFile.read(Bytes.latin1(text), path, profile, 0, (slot, owner) -> {});
+                NodesFile.read(Bytes.latin1(text), path, profile, 0, (_, _) -> {});
                 return null;
             } catch (NodesFileException e) {
                 failure = e.getMessage();

@@ -118,7 +118,7 @@ final class StreamBusLink extends BusLink implements StreamHandler, BusFramer.Si
             } else {
                 handleClose();
             }
-        } catch (OutOfMemoryError e) { // retry, because the close event is not repeated
+        } catch (OutOfMemoryError _) { // retry, because the close event is not repeated
             agent.host().awaitMemory();
             handleClose();
         }

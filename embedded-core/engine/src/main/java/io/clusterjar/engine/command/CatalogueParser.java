@@ -148,7 +148,7 @@ final class CatalogueParser {
         String word = word();
         try {
             return Integer.parseInt(word);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw invalid(word);
         }
     }

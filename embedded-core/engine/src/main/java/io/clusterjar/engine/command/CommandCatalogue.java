@@ -32,7 +32,7 @@ public final class CommandCatalogue {
     public static CommandCatalogue ofModule(String moduleName, List<byte[]> files, List<String> moduleCategories) {
         CommandCatalogue catalogue = new CommandCatalogue();
         files.forEach(file -> catalogue.add(new CatalogueParser(file, moduleCategories)));
-        catalogue.byHandlerId.replaceAll((id, spec) -> spec.inModule(moduleName));
+        catalogue.byHandlerId.replaceAll((_, spec) -> spec.inModule(moduleName));
         return catalogue;
     }
 

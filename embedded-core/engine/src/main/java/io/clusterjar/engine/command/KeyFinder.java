@@ -158,7 +158,7 @@ public final class KeyFinder {
         long keys;
         try {
             keys = Numbers.parseLong(args.buffer(), args.offset(index), args.length(index));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             invalid = true;
             return;
         }

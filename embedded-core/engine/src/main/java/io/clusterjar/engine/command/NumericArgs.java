@@ -17,7 +17,7 @@ public final class NumericArgs {
     public static long parseLong(Args args, int argIndex, String error) {
         try {
             return Numbers.parseLong(args.buffer(), args.offset(argIndex), args.length(argIndex));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError(error);
         }
     }
@@ -68,7 +68,7 @@ public final class NumericArgs {
     public static double parseDouble(Args args, int argIndex, String error) {
         try {
             return Numbers.parseDouble(args.buffer(), args.offset(argIndex), args.length(argIndex));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError(error);
         }
     }

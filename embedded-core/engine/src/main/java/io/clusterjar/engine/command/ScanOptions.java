@@ -60,7 +60,7 @@ public final class ScanOptions {
         try {
             long cursor = Long.parseUnsignedLong(digits);
             return text.charAt(0) == '-' ? -cursor : cursor;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new CommandError(INVALID_CURSOR);
         }
     }

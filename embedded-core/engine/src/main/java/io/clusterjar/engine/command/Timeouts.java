@@ -45,7 +45,7 @@ public final class Timeouts {
             try {
                 return LongDouble.parse(args.buffer(), args.offset(argIndex), args.length(argIndex))
                         .toDouble();
-            } catch (InvalidNumberException e) {
+            } catch (InvalidNumberException _) {
                 throw new CommandError("ERR timeout is not a float or out of range");
             }
         }

@@ -128,7 +128,7 @@ final class ConfigValueCodec {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         try {
             return Numbers.parseLong(bytes, 0, bytes.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new InvalidConfigException("argument couldn't be parsed into an integer");
         }
     }
@@ -136,7 +136,7 @@ final class ConfigValueCodec {
     private static long octal(String text) {
         try {
             return Long.parseLong(text, 8);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new InvalidConfigException("argument couldn't be parsed as an octal number");
         }
     }
@@ -161,7 +161,7 @@ final class ConfigValueCodec {
         }
         try {
             return Math.multiplyExact(Long.parseLong(text, 0, digits, 10), unit);
-        } catch (NumberFormatException | ArithmeticException e) {
+        } catch (NumberFormatException | ArithmeticException _) {
             throw new InvalidConfigException(error);
         }
     }
@@ -175,7 +175,7 @@ final class ConfigValueCodec {
         try {
             byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
             percent = Numbers.parseLong(bytes, 0, bytes.length - 1);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new InvalidConfigException(error);
         }
         if (percent < 0) {
@@ -297,7 +297,7 @@ final class ConfigValueCodec {
             double percentile;
             try {
                 percentile = Double.parseDouble(arg);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw new InvalidConfigException("Invalid latency-tracking-info-percentiles parameters");
             }
             if (!(percentile >= 0 && percentile <= 100)) {
@@ -387,7 +387,7 @@ final class ConfigValueCodec {
     private static long longOr(String text, long fallback) {
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return fallback;
         }
     }

@@ -202,7 +202,7 @@ public final class ModuleParameter {
         long number;
         try {
             number = Long.parseLong(value);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new InvalidConfigException("argument couldn't be parsed into an integer");
         }
         if (number < min || number > max) {

@@ -228,7 +228,7 @@ public final class RedisConfParser {
         for (Line line : knownLines) {
             setting(line)
                     .filter(setting -> !setting.getKey().equals(reported) && isUnknown(setting))
-                    .filter(setting -> !isSkippedBySentinel(line))
+                    .filter(_ -> !isSkippedBySentinel(line))
                     .forEach(setting -> unknown.add(
                             fromByteString(setting.getKey()) + " (" + line.source() + ":" + line.number() + ")"));
         }
@@ -337,7 +337,7 @@ public final class RedisConfParser {
     private static List<String> split(String line) {
         try {
             return InlineArgs.of(Bytes.latin1(line));
-        } catch (RespProtocolException e) {
+        } catch (RespProtocolException _) {
             throw new IllegalArgumentException("Unbalanced quotes in configuration line");
         }
     }

@@ -748,7 +748,7 @@ public final class ServerConfig {
     public static long parseMemory(String text) {
         try {
             return ConfigValueCodec.parseMemory(text, "");
-        } catch (InvalidConfigException e) {
+        } catch (InvalidConfigException _) {
             return -1;
         }
     }
@@ -877,7 +877,7 @@ public final class ServerConfig {
      * made by the same command are rolled back.
      */
     public void onChange(ConfigKey key, Runnable listener) {
-        onChange(key, changed -> listener.run());
+        onChange(key, _ -> listener.run());
     }
 
     /** Like {@link #onChange(ConfigKey, Runnable)}, for a listener that receives the key. */

@@ -93,7 +93,7 @@ final class ClientFilter {
             long id;
             try {
                 id = Numbers.parseLong(args.buffer(), args.offset(at), args.length(at));
-            } catch (InvalidNumberException e) {
+            } catch (InvalidNumberException _) {
                 return at;
             }
             if (id < 1) {

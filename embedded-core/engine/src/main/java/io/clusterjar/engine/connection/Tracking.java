@@ -112,7 +112,7 @@ public final class Tracking implements KeyListener, CallListener, UsedMemory.Cli
             for (String prefix : requested.prefixes) {
                 prefixBytes += state.prefixes.add(prefix) ? prefixBytes(prefix) : 0;
                 prefixBytes += prefixes.containsKey(prefix) ? 0 : prefixBytes(prefix);
-                prefixes.computeIfAbsent(prefix, absent -> new Prefix()).clients.add(client);
+                prefixes.computeIfAbsent(prefix, _ -> new Prefix()).clients.add(client);
             }
         }
     }
@@ -226,7 +226,7 @@ public final class Tracking implements KeyListener, CallListener, UsedMemory.Cli
         for (int i = 0; i < count; i++) {
             if ((keys.flags(i) & KeyFlag.NOT_KEY) == 0) {
                 String key = args.text(keys.argIndex(i));
-                Set<Long> ids = readers.computeIfAbsent(key, absent -> new LinkedHashSet<>(2));
+                Set<Long> ids = readers.computeIfAbsent(key, _ -> new LinkedHashSet<>(2));
                 keyBytes += ids.isEmpty() ? key.length() : 0;
                 items += ids.add(client.id()) ? 1 : 0;
             }

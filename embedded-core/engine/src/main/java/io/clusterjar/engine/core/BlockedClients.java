@@ -199,7 +199,7 @@ public final class BlockedClients implements KeyListener {
         noKeyClients += state.unblockOnNoKey ? 1 : 0;
         try {
             for (KeyName name : state.keys) {
-                queues.computeIfAbsent(name, absent -> new LinkedHashSet<>()).add(state.client);
+                queues.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(state.client);
             }
             registration.setEnabled(noKeyClients > 0);
             blocked.put(state.client.id(), state);

@@ -220,7 +220,7 @@ public final class Dataset {
                         propagation.end(false);
                     }
                 }
-            } catch (OutOfMemoryError e) { // continue, because nothing retries the remaining keys
+            } catch (OutOfMemoryError _) { // continue, because nothing retries the remaining keys
                 env.memory().await();
                 propagation.discard();
                 forceFullResync();
@@ -250,7 +250,7 @@ public final class Dataset {
     void inlineValues() {
         try {
             databases.inlineValues();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             env.memory().await(); // the data stays valid; the next iteration retries
         }
     }

@@ -727,7 +727,7 @@ public final class Dispatcher {
         } catch (CommandError e) {
             out.truncate(start);
             out.error(e.text());
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             out.truncate(start);
             env.memory().await();
             out.error(CommandError.outOfMemory().text());

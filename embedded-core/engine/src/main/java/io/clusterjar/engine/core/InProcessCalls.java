@@ -69,7 +69,7 @@ public final class InProcessCalls {
         try {
             dispatcher.abortOnOutOfMemory(error);
             return true;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return false;
         }
     }

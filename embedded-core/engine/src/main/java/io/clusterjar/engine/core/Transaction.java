@@ -70,7 +70,7 @@ public final class Transaction {
     int nextDatabase(int selected) {
         try {
             return lastSelect == null ? selected : Math.max(0, Integer.parseInt(lastSelect.text(1)));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return selected;
         }
     }

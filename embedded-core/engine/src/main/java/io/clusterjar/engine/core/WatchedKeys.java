@@ -57,7 +57,7 @@ public final class WatchedKeys implements KeyListener {
 
     void watch(Connection client, Database db, byte[] key) {
         KeyName name = new KeyName(db.index(), key);
-        List<WatchedKey> list = watchers.computeIfAbsent(name, absent -> new ArrayList<>(1));
+        List<WatchedKey> list = watchers.computeIfAbsent(name, _ -> new ArrayList<>(1));
         for (WatchedKey watched : list) {
             if (watched.client == client) {
                 return;

@@ -32,7 +32,7 @@ public final class FailedRequests {
         for (int i = 0; i < Math.min(args.count(), MAX_ARGS); i++) {
             words.add(isWord(args, i) ? args.text(i) : "");
         }
-        Set<List<String>> requests = byProfile.computeIfAbsent(profile, unused -> new LinkedHashSet<>());
+        Set<List<String>> requests = byProfile.computeIfAbsent(profile, _ -> new LinkedHashSet<>());
         requests.remove(words);
         requests.add(words);
         if (requests.size() > MAX_REQUESTS) {

@@ -15,7 +15,7 @@ public final class JournalBuffer {
     private final Deque<JournalRecord> records = new ArrayDeque<>();
     private long bytes;
     private long dropped;
-    private volatile Consumer<JournalRecord> listener = entry -> {};
+    private volatile Consumer<JournalRecord> listener = _ -> {};
 
     public JournalBuffer() {}
 

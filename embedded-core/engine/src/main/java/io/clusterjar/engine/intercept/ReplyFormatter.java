@@ -93,7 +93,7 @@ public final class ReplyFormatter {
     private static int parseCount(String line) {
         try {
             return Integer.parseInt(line);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0; // the reply was truncated here
         }
     }

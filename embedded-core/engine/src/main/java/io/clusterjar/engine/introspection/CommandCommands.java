@@ -109,7 +109,7 @@ public final class CommandCommands implements CommandGroup {
 
     private Predicate<Command> filter(Args args) {
         if (args.count() == 2) {
-            return command -> true;
+            return _ -> true;
         }
         if (args.count() != 5 || !args.is(2, "filterby")) {
             throw CommandError.syntax();

@@ -335,7 +335,7 @@ public final class ClientListeners implements ConfigListener {
                             .anyMatch(other -> other.host().equals(ALL_IPV6))) {
                 try {
                     return listen(new Address(ALL_IPV6, at.port()), false);
-                } catch (UncheckedIOException e) {
+                } catch (UncheckedIOException _) {
                     return listen(at, false); // this machine has no IPv6, or the port is taken and this fails as well
                 }
             }
@@ -384,7 +384,7 @@ public final class ClientListeners implements ConfigListener {
                 if (requested != 0) {
                     BindAddress.of(config).forEach(each -> open(each, false));
                 }
-            } catch (UncheckedIOException e) {
+            } catch (UncheckedIOException _) {
                 if (requested == before) {
                     listenAt(previous.keySet());
                 } else {

@@ -100,7 +100,7 @@ final class ModuleKeyEvents implements KeyListener, CallListener {
         if (stale || !pending.isEmpty()) {
             try {
                 deliver(false);
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 memory.await(); // the command has succeeded; the next command of a module retries or fails
             }
         }

@@ -116,7 +116,7 @@ public final class RequestParser {
     public @Nullable Args next() {
         try {
             return read();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             onOutOfMemory();
             return null;
         }
@@ -400,7 +400,7 @@ public final class RequestParser {
         if (lengthBytes <= Memory.SMALL_BYTES || memory.canAllocate(lengthBytes)) {
             try {
                 return new byte[lengthBytes];
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 onOutOfMemory();
                 return EMPTY;
             }

@@ -277,7 +277,7 @@ public final class RespReader {
             default -> {
                 try {
                     yield Double.parseDouble(text);
-                } catch (NumberFormatException e) {
+                } catch (NumberFormatException _) {
                     throw new RespProtocolException("invalid double '" + text + "'");
                 }
             }

@@ -415,7 +415,7 @@ public final class RespWriter {
             try {
                 buffer = Arrays.copyOf(buffer, capacity);
                 return true;
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 overflowed = true;
             }
         }

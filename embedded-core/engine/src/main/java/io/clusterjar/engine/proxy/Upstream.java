@@ -216,7 +216,7 @@ public final class Upstream implements StreamHandler {
                 first.onReply(replies.buffer(), replies.offset(), replies.length());
             }
             replies.retainUnread();
-        } catch (RespProtocolException e) {
+        } catch (RespProtocolException _) {
             fail(DisconnectReason.PROTOCOL_ERROR);
         }
     }

@@ -55,7 +55,7 @@ public final class PubSub implements Publisher, UsedMemory.ClientState {
 
     @Override
     public int publish(byte[] channel, byte[] message) {
-        return publish(channel, client -> message);
+        return publish(channel, _ -> message);
     }
 
     /** Publishes like {@link #publish(byte[], byte[])}, with a separate message for each client. */
@@ -208,16 +208,16 @@ public final class PubSub implements Publisher, UsedMemory.ClientState {
 
     private Set<Connection> clients(Kind kind, String text, byte[] name) {
         return switch (kind) {
-            case CHANNEL -> channels.computeIfAbsent(text, absent -> new LinkedHashSet<>());
+            case CHANNEL -> channels.computeIfAbsent(text, _ -> new LinkedHashSet<>());
             case SHARD_CHANNEL ->
-                shardChannels.computeIfAbsent(text, absent -> {
+                shardChannels.computeIfAbsent(text, _ -> {
                     shardChannelsBySlot
-                            .computeIfAbsent(Slots.slotOf(name), first -> new LinkedHashSet<>())
+                            .computeIfAbsent(Slots.slotOf(name), _ -> new LinkedHashSet<>())
                             .add(text);
                     return new LinkedHashSet<>();
                 });
             case PATTERN ->
-                patterns.computeIfAbsent(text, absent -> new PatternSubscribers(name, new LinkedHashSet<>())).clients;
+                patterns.computeIfAbsent(text, _ -> new PatternSubscribers(name, new LinkedHashSet<>())).clients;
         };
     }
 

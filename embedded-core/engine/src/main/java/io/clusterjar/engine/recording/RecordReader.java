@@ -92,7 +92,7 @@ public final class RecordReader {
         }
         RecordedRequest request = readRequest(node, bytes, at, (flags & RecordLog.WRITE) != 0 ? position : null);
         if (request.source() != Source.CLIENT) {
-            nested.computeIfAbsent(request.connection() + node, unused -> new ArrayList<>())
+            nested.computeIfAbsent(request.connection() + node, _ -> new ArrayList<>())
                     .add(request);
             return;
         }

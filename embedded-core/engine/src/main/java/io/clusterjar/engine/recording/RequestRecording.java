@@ -219,7 +219,7 @@ public final class RequestRecording {
         if (all) {
             chunks.addAll(others.chunks());
         }
-        return new RecordReader(this, chunks, request -> true);
+        return new RecordReader(this, chunks, _ -> true);
     }
 
     /**
@@ -228,7 +228,7 @@ public final class RequestRecording {
      */
     public synchronized List<RecordedRequest> readOutlines() {
         nodes.values().forEach(NodeRecorder::publish);
-        return new RecordReader(this, outlines.chunks(), request -> true).requests();
+        return new RecordReader(this, outlines.chunks(), _ -> true).requests();
     }
 
     /** Starts to keep the writes that the ring evicts, for as long as the caller refers to the result. */
@@ -247,7 +247,7 @@ public final class RequestRecording {
 
     /** Returns the outcomes of the writes of each client that has sent one, in the order of the first requests. */
     public synchronized Map<String, WriteTally> writeTallies() {
-        List<WriteTally> sums = clients.stream().map(client -> new WriteTally()).toList();
+        List<WriteTally> sums = clients.stream().map(_ -> new WriteTally()).toList();
         UndeliveredWrites undelivered = new UndeliveredWrites();
         for (NodeRecorder node : nodes.values()) {
             node.publish();
@@ -258,8 +258,7 @@ public final class RequestRecording {
         Map<String, WriteTally> byClient = new LinkedHashMap<>();
         for (int i = 0; i < sums.size(); i++) {
             if (!sums.get(i).isEmpty()) { // a client may be named like the overflow label
-                byClient.computeIfAbsent(clients.get(i), unused -> new WriteTally())
-                        .add(sums.get(i));
+                byClient.computeIfAbsent(clients.get(i), _ -> new WriteTally()).add(sums.get(i));
             }
         }
         return byClient;

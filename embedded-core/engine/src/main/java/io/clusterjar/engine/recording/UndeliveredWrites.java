@@ -27,7 +27,7 @@ final class UndeliveredWrites {
 
     void inspect(String node, ReplyProgress progress) {
         if (progress.lastWriteEndBytes > 0 && progress.deliveredBytes() < progress.lastWriteEndBytes) {
-            byNode.computeIfAbsent(node, unused -> new HashMap<>())
+            byNode.computeIfAbsent(node, _ -> new HashMap<>())
                     .put(progress.connection, new Lagging(progress.deliveredBytes()));
         }
     }

@@ -78,7 +78,7 @@ public final class WrittenKeys {
             return Long.MAX_VALUE;
         }
         long[] lastMs = {0};
-        hash.forEachWhile((field, value) -> {
+        hash.forEachWhile((field, _) -> {
             long atMs = hash.expiryMs(field);
             lastMs[0] = atMs == KeyEntry.NEVER ? Long.MAX_VALUE : Math.max(lastMs[0], atMs);
             return lastMs[0] != Long.MAX_VALUE;

@@ -69,7 +69,7 @@ class Backlog {
         byte[] larger;
         try {
             larger = allocate((int) Math.min(limitBytes, capacity));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             limitBytes = ring.length; // not fatal: a lagging replica just needs a full resync
             return;
         }

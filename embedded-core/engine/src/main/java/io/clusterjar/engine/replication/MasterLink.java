@@ -602,7 +602,7 @@ final class MasterLink implements StreamHandler {
             masterId = args[1];
             try {
                 masterOffset = Long.parseLong(args[2]);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 masterOffset = -1;
             }
             if (masterOffset < 0 || masterOffset > RdbInfo.MAX_OFFSET_BYTES) {
@@ -668,7 +668,7 @@ final class MasterLink implements StreamHandler {
             if (receiver.isComplete()) {
                 onRdbReceived(receiver);
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             drop("Bad protocol from MASTER, the first byte is not '$' (we received '" + text
                     + "'), are you sure the host and port are right?");
         }

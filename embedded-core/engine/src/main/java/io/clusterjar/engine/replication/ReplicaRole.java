@@ -422,7 +422,7 @@ final class ReplicaRole implements MasterLink.Owner {
         };
         ResyncGuard resync = resyncGuard();
         SnapshotLoader.Verification verification = new SnapshotLoader.Verification(
-                rdb, !SnapshotLoading.swaps(config()), resync == null ? key -> {} : resync.startComparison());
+                rdb, !SnapshotLoading.swaps(config()), resync == null ? _ -> {} : resync.startComparison());
         replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (read, failure) -> {
             if (failure == null && resync != null) {
                 resync.save(onChecked);

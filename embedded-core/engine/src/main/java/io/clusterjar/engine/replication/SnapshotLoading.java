@@ -55,7 +55,7 @@ final class SnapshotLoading {
         try {
             int index = Integer.parseInt(loaded.auxiliary().getOrDefault("repl-stream-db", "0"));
             return index > 0 && index < dataset.databases().count() ? index : 0;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0; // the stream then starts with a SELECT
         }
     }

@@ -136,7 +136,7 @@ final class ScriptRuntime {
             int flags = Shebang.parse(env.config().profile(), args.buffer(), args.offset(1), args.length(1))
                     .flags();
             return ScriptFlag.toCommandFlags(flags, commandFlags);
-        } catch (CommandError e) {
+        } catch (CommandError _) {
             return commandFlags; // The error is reported when the command runs.
         }
     }

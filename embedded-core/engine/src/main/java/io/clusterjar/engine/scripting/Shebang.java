@@ -37,7 +37,7 @@ record Shebang(int flags, int lengthBytes) {
         Args tokens = new Args();
         try {
             InlineArgs.split(source, offset, end, tokens);
-        } catch (RespProtocolException e) {
+        } catch (RespProtocolException _) {
             throw new CommandError("ERR Invalid engine in script shebang");
         }
         if (!tokens.text(0).equals("#!lua") && !profile.has(ScriptFeature.ENGINE_LOOKUP)) {

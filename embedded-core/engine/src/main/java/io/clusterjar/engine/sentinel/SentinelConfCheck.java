@@ -18,7 +18,7 @@ public final class SentinelConfCheck implements SentinelActions {
 
     /** Throws the exception of {@code refusal} for the first line that a sentinel refuses. */
     public static void check(List<List<String>> lines, SentinelDirectives.Refusal refusal) {
-        new SentinelStateMachine("", new SentinelConfCheck(), SentinelTrace.NONE, new SeededRandom(0), bug -> false)
+        new SentinelStateMachine("", new SentinelConfCheck(), SentinelTrace.NONE, new SeededRandom(0), _ -> false)
                 .options()
                 .directives()
                 .read(lines, refusal);

@@ -110,7 +110,7 @@ final class SentinelConfRewriter {
     static String rewrite(String text, List<String> directives) {
         Map<String, Deque<String>> byKind = new LinkedHashMap<>();
         directives.forEach(line ->
-                byKind.computeIfAbsent(kind(line), kind -> new ArrayDeque<>()).add(line));
+                byKind.computeIfAbsent(kind(line), _ -> new ArrayDeque<>()).add(line));
         StringBuilder out = new StringBuilder(text.length() + 1024);
         boolean signed = false;
         boolean afterEmpty = false;

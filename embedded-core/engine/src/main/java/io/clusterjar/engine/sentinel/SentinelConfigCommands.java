@@ -162,7 +162,7 @@ final class SentinelConfigCommands {
         try {
             call.config().copy().set(ConfigKey.LOGLEVEL, value);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

@@ -74,7 +74,7 @@ public final class MachineGuard implements ReplicationGuard {
         }
         try {
             return confirmations.confirm(call, Long.parseLong(request.substring(CONFIRM.length())));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw CommandError.syntax();
         }
     }

@@ -324,7 +324,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         try {
             master.onAck(
                     connection.id(), new Ack(term.isEmpty() ? Ballot.NONE : Ballot.parse(term), offset, fsyncedOffset));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw CommandError.syntax();
         }
         advance();
@@ -362,7 +362,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             return movesSlots
                     ? slotRequests.run(call, SlotRequest.valueOf(words[0]), arguments)
                     : run(call, SiteRequest.valueOf(words[0]), arguments);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             throw CommandError.syntax();
         }
     }

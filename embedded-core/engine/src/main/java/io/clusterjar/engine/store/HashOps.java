@@ -85,7 +85,7 @@ final class HashOps implements TypeOps<HashValue> {
     public void rewriteAof(HashValue hash, byte[] key, CommandSink out) {
         hash.forEachWhile((field, value) -> out.element("HMSET", field, value));
         if (hash.hasTtls()) {
-            hash.forEachWhile((field, value) -> {
+            hash.forEachWhile((field, _) -> {
                 long atMs = hash.expiryMs(field);
                 if (atMs != KeyEntry.NEVER) {
                     out.command("HPEXPIREAT", key, atMs, "FIELDS", 1, field);

@@ -188,7 +188,7 @@ final class OffHeapKeyTable extends KeyTable {
         if (owned > 0 && owned == offHeap.size()) {
             offHeap.clear();
         } else if (owned > 0) {
-            copies.forEach((id, handle) -> offHeap.remove(handle));
+            copies.forEach((_, handle) -> offHeap.remove(handle));
             forEachHandle(offHeap::remove);
         }
         copies.clear();

@@ -57,7 +57,7 @@ final class SortedSetOps implements TypeOps<SortedSetValue> {
             return set.redisBytes();
         }
         long[] sampled = new long[2]; // bytes, elements
-        set.forRange(0, samples, false, (member, score) -> {
+        set.forRange(0, samples, false, (member, _) -> {
             sampled[0] += RedisSizes.text(member.length) + SKIP_LIST_NODE_BYTES;
             sampled[1]++;
             return true;

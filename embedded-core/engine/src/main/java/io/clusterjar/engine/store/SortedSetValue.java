@@ -230,7 +230,7 @@ public final class SortedSetValue extends Value {
     /** Returns the number of members with a score below, or optionally equal to, {@code score}. */
     public int countBelow(double score, boolean orEqual) {
         if (pack == null) {
-            return members().order().count((here, at) -> here < score || orEqual && here == score);
+            return members().order().count((here, _) -> here < score || orEqual && here == score);
         }
         int count = 0;
         for (int at = pack.first(); at != Listpack.NONE; at = pack.next(pack.next(at))) {
@@ -251,7 +251,7 @@ public final class SortedSetValue extends Value {
         if (pack == null) {
             SortedSetTable members = members();
             int bound = orEqual ? 1 : 0;
-            return members.order().count((score, at) -> members.compare(at, member, 0, member.length) < bound);
+            return members.order().count((_, at) -> members.compare(at, member, 0, member.length) < bound);
         }
         int count = 0;
         for (int at = pack.first(); at != Listpack.NONE; at = pack.next(pack.next(at))) {
@@ -302,7 +302,7 @@ public final class SortedSetValue extends Value {
         }
         SortedSetTable members = members();
         for (int left = Math.min(count, members.size() - rank); left > 0; left--) {
-            members.order().forRange(rank, 1, false, (at, score) -> {
+            members.order().forRange(rank, 1, false, (at, _) -> {
                 members.delete(at);
                 return false;
             });

@@ -82,8 +82,7 @@ public final class StreamProducers {
 
     /** Adds or replaces a record, and evicts the producer's oldest one if it has too many. */
     public void record(byte[] producer, byte[] idempotentId, StreamId id) {
-        Map<String, StreamId> records =
-                producers.computeIfAbsent(Bytes.text(producer), absent -> new LinkedHashMap<>());
+        Map<String, StreamId> records = producers.computeIfAbsent(Bytes.text(producer), _ -> new LinkedHashMap<>());
         memoryBytes += records.isEmpty() ? RECORD_BYTES + producer.length : 0;
         String name = Bytes.text(idempotentId);
         memoryBytes += records.remove(name) == null ? bytes(name) : 0;

@@ -39,7 +39,7 @@ final class TableScan {
 
     /** Visits a page of a scan that starts at {@code origin}. A table that needs only one page ignores the origin. */
     static long page(PackedTable table, int origin, long cursor, long count, IntConsumer visitor) {
-        boolean ignoresOrigin = origin == 0 || (cursor == 0 && page(table, 0, count, position -> {}) == 0);
+        boolean ignoresOrigin = origin == 0 || (cursor == 0 && page(table, 0, count, _ -> {}) == 0);
         return new TableScan(table, ignoresOrigin ? 0 : origin).visitPage(cursor, count, visitor);
     }
 

@@ -66,7 +66,7 @@ public final class LongDouble {
         BigDecimal value;
         try {
             value = new BigDecimal(body);
-        } catch (NumberFormatException e) { // the exponent exceeds 32 bits
+        } catch (NumberFormatException _) { // the exponent exceeds 32 bits
             throw InvalidNumberException.INSTANCE;
         }
         if (Math.abs((long) value.precision() - value.scale()) > MAX_DECIMAL_EXPONENT) {

@@ -16,7 +16,7 @@ public final class SafeLog {
     public static void log(Logger logger, Level level, String before, Object subject, String after, Throwable thrown) {
         try {
             logger.log(level, before + subject + after, thrown);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return; // the JVM may reuse one instance, so it cannot be added as suppressed
         } catch (RuntimeException | Error e) {
             if (e != thrown) {
@@ -34,7 +34,7 @@ public final class SafeLog {
     public static void log(NodeLog log, String before, Object subject, String after, Throwable thrown) {
         try {
             log.warning(before + subject + after + " (" + thrown + ")");
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return; // the JVM may reuse one instance, so it cannot be added as suppressed
         } catch (RuntimeException | Error e) {
             if (e != thrown) {

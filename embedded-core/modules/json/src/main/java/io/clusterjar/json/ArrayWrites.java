@@ -73,7 +73,7 @@ final class ArrayWrites {
         long start = Arguments.integer(call, 3);
         long stop = Arguments.integer(call, 4);
         Edit edit = Edit.start(call, 2);
-        Edit.Change<JsonArray> trim = (match, array) -> {
+        Edit.Change<JsonArray> trim = (_, array) -> {
             int size = array.size();
             int end = (int) Math.min(size - 1L, Arguments.position(stop, size)) + 1;
             int from = (int) Math.min(end, Arguments.position(start, size));
@@ -96,7 +96,7 @@ final class ArrayWrites {
                         TEXT_COPIES * array.get(popPosition(array, index)).sizeBytes());
             }
         }
-        Edit.Change<JsonArray> pop = (match, array) -> {
+        Edit.Change<JsonArray> pop = (_, array) -> {
             if (array.size() == 0) {
                 return JsonNull.NULL;
             }

@@ -33,7 +33,7 @@ record Grouping(String label, Aggregator reducer) {
         for (Match match : matches) {
             String value = LabelSelection.valueOf(match.labels(), label);
             if (value != null) {
-                byValue.computeIfAbsent(value, absent -> new ArrayList<>()).add(match);
+                byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(match);
             }
         }
         List<Group> groups = new ArrayList<>();

@@ -41,8 +41,8 @@ final class LabelIndex {
         labelsByKey.remove(key);
         for (Label label : labels) {
             keysByLabel
-                    .computeIfAbsent(label.name(), name -> new HashMap<>())
-                    .computeIfAbsent(label.value(), value -> new TreeSet<>())
+                    .computeIfAbsent(label.name(), _ -> new HashMap<>())
+                    .computeIfAbsent(label.value(), _ -> new TreeSet<>())
                     .add(key);
         }
         if (!labels.isEmpty()) {
@@ -51,8 +51,8 @@ final class LabelIndex {
     }
 
     private void remove(String key, Label label) {
-        keysByLabel.computeIfPresent(label.name(), (name, byValue) -> {
-            byValue.computeIfPresent(label.value(), (value, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys);
+        keysByLabel.computeIfPresent(label.name(), (_, byValue) -> {
+            byValue.computeIfPresent(label.value(), (_, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys);
             return byValue.isEmpty() ? null : byValue;
         });
     }

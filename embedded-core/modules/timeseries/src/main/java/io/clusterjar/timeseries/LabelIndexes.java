@@ -15,9 +15,7 @@ final class LabelIndexes implements KeyspaceListener {
 
     /** Returns the keys of the matching series in byte order, including those that have expired but still exist. */
     NavigableSet<String> find(Database db, LabelFilter filter) {
-        return byDatabase
-                .computeIfAbsent(db.index(), index -> new LabelIndex(db))
-                .find(filter);
+        return byDatabase.computeIfAbsent(db.index(), _ -> new LabelIndex(db)).find(filter);
     }
 
     @Override
@@ -28,7 +26,7 @@ final class LabelIndexes implements KeyspaceListener {
         }
         try {
             index.update(key, db.find(key));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             byDatabase.remove(db.index()); // The write has succeeded. The next query builds the index again, or fails.
         }
     }

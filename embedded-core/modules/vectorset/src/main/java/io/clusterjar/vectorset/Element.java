@@ -23,7 +23,7 @@ final class Element {
         this.name = name;
         this.vector = vector;
         layers = new Links[level + 1];
-        Arrays.setAll(layers, layer -> new Links());
+        Arrays.setAll(layers, _ -> new Links());
     }
 
     /** Returns the number of the highest layer. */

@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
  * <em>expands</em> it by visiting its neighbours. It ends when the results are nearer than every unexpanded element.
  */
 final class LayerSearch {
-    static final IntPredicate ANY = index -> true;
+    static final IntPredicate ANY = _ -> true;
 
     private final Elements elements;
     private final Marks visited;

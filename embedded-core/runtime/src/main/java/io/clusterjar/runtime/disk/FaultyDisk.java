@@ -218,7 +218,7 @@ public final class FaultyDisk implements Disk {
         if (isInMemory()) {
             deferred.run();
         } else {
-            owner.runInBackground(0, deferred, failure -> {}); // if a power loss restores the file, it is deleted again
+            owner.runInBackground(0, deferred, _ -> {}); // if a power loss restores the file, it is deleted again
         }
     }
 

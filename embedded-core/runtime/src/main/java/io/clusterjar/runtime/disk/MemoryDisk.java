@@ -62,7 +62,7 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public Appender append(String name) {
-        return files.computeIfAbsent(name, any -> new Content(new ChunkedBuffer(memory)));
+        return files.computeIfAbsent(name, _ -> new Content(new ChunkedBuffer(memory)));
     }
 
     @Override

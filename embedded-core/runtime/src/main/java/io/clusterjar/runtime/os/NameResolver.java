@@ -108,7 +108,7 @@ public final class NameResolver implements AutoCloseable {
             for (; answer.isPending() && nowMs() < endMs; answer = resolve(host)) {
                 Thread.sleep(POLL_MS);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while resolving " + host);
         }

@@ -75,7 +75,7 @@ final class PendingConnect {
             connection.write(buffered.toByteArray(), 0, buffered.size());
             buffered.reset();
             return connection;
-        } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
+        } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException _) {
             return null; // includes an IPv6 target on a machine without IPv6
         }
     }

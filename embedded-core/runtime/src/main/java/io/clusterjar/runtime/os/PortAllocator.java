@@ -101,7 +101,7 @@ public final class PortAllocator {
             ServerSocketChannel below = binder.apply(host, port - STEP_DOWN);
             rejected.add(ephemeral);
             return below;
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return ephemeral; // the lower port is in use
         }
     }
@@ -120,7 +120,7 @@ public final class PortAllocator {
         try (SocketChannel probe = SocketChannel.open(TcpListener.familyOf(address.getAddress()))) {
             probe.bind(address);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // the caller tries another port
         }
     }

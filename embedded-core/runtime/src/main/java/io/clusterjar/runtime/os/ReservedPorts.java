@@ -50,7 +50,7 @@ public final class ReservedPorts {
             channel.bind(new InetSocketAddress(host, address.port()));
             put(address, channel, owner);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             if (channel != null) {
                 Closeables.close(channel);
             }
@@ -65,7 +65,7 @@ public final class ReservedPorts {
     public synchronized void reserveSilent(Address address, String owner, List<SocketChannel> waiting) {
         try {
             put(address, SilentPort.open(address, waiting, platform), owner);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             waiting.forEach(Closeables::close); // another socket took the port; a restart reports that
         }
     }

@@ -189,7 +189,7 @@ public final class SocketListener implements TcpListener.AcceptHandler {
         }
         try {
             onAccept(channel);
-        } catch (IOException e) {
+        } catch (IOException _) {
             Closeables.close(channel); // the client has already disconnected
         }
     }

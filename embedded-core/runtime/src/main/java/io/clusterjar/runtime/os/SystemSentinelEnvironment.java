@@ -37,7 +37,7 @@ public record SystemSentinelEnvironment(boolean runsScripts, Path directory) imp
         }
         try {
             return isCanonicalLiteral(hostname) ? hostname : IpFormat.format(InetAddress.getByName(hostname));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return null;
         }
     }
@@ -54,7 +54,7 @@ public record SystemSentinelEnvironment(boolean runsScripts, Path directory) imp
     public boolean isExecutable(String path) {
         try {
             return !runsScripts || Files.isExecutable(directory.resolve(path));
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return false; // not a valid path on this system
         }
     }
@@ -72,7 +72,7 @@ public record SystemSentinelEnvironment(boolean runsScripts, Path directory) imp
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return new ExitedScript(NOT_STARTED);
         }
     }

@@ -85,7 +85,7 @@ final class PlainThread extends SimThread {
             if (!stopping) {
                 body.run();
             }
-        } catch (SimThreadStopError e) {
+        } catch (SimThreadStopError _) {
             state = State.ENDED; // stopped on request
         } catch (Throwable e) {
             failure = e;
@@ -173,7 +173,7 @@ final class PlainThread extends SimThread {
         resumed.release();
         try {
             awaitYield();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             abandon("The simulation was interrupted while simulated thread " + name + " was running");
         } finally {

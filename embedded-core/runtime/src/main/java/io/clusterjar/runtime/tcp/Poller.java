@@ -159,7 +159,7 @@ public final class Poller {
                 // the loop may be blocked in select, which does not see an in-process caller's change
                 key.selector().wakeup();
             }
-        } catch (CancelledKeyException e) {
+        } catch (CancelledKeyException _) {
             // The channel was closed concurrently, so its interest set is irrelevant.
             assert !key.isValid();
         }

@@ -63,7 +63,7 @@ public final class SilentPort implements AutoCloseable {
             filler.configureBlocking(false);
             try {
                 filler.connect(target);
-            } catch (ConnectException e) {
+            } catch (ConnectException _) {
                 return; // the backlog is full, and this system refuses further attempts
             }
         }
@@ -79,7 +79,7 @@ public final class SilentPort implements AutoCloseable {
                     return; // the backlog is full, so this and all later attempts are dropped
                 }
                 filler.setOption(StandardSocketOptions.SO_LINGER, 0);
-            } catch (ConnectException e) {
+            } catch (ConnectException _) {
                 return; // this system refuses connections when the backlog is full
             }
         }

@@ -212,7 +212,7 @@ public final class TcpConnection implements Poller.ChannelHandler {
                     return;
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A broken pipe is reported as a reset.
             fail();
             return;
@@ -408,7 +408,7 @@ public final class TcpConnection implements Poller.ChannelHandler {
             int length;
             try {
                 length = channel.read(in);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 fail();
                 return;
             }

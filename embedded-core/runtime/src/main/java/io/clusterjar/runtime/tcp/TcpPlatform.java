@@ -64,7 +64,7 @@ public interface TcpPlatform {
                     ServerSocket second = new ServerSocket()) {
                 second.bind(accepted.getLocalSocketAddress());
                 return true;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }

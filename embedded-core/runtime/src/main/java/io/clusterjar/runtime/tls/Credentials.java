@@ -92,7 +92,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         try {
             issued.verify(issuer.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false; // a different issuer with the same name
         }
     }
@@ -120,7 +120,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         signature.update(message);
         try {
             return signature.verify(signed);
-        } catch (SignatureException e) {
+        } catch (SignatureException _) {
             return false; // the keys differ in size or curve
         }
     }

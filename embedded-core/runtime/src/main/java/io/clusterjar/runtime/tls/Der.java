@@ -148,7 +148,7 @@ final class Der {
         try {
             byte[] content = find(bytes, SEQUENCE);
             return content != null && Arrays.equals(sequence(content), bytes);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false; // not DER
         }
     }

@@ -61,7 +61,7 @@ final class FileVersions {
                 return ofDirectory(path);
             }
             return attributes.isRegularFile() ? ofFile(path) : UNREADABLE;
-        } catch (IOException | DirectoryIteratorException e) {
+        } catch (IOException | DirectoryIteratorException _) {
             return UNREADABLE; // loading the file reports the cause
         }
     }

@@ -233,7 +233,7 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
         }
         if (result.getStatus() == Status.CLOSED) {
             // deferred, so that replies to earlier requests are sent first
-            executor.run(() -> {}, ignored -> onCloseNotify());
+            executor.run(() -> {}, _ -> onCloseNotify());
             return null;
         }
         HandshakeStatus next = engine.getHandshakeStatus();
@@ -341,7 +341,7 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
         } catch (SSLException e) {
             closeWithAlert(e);
             // never call the handler from inside write
-            executor.run(() -> {}, ignored -> handler().onClose(this, CloseCause.RESET));
+            executor.run(() -> {}, _ -> handler().onClose(this, CloseCause.RESET));
         }
     }
 

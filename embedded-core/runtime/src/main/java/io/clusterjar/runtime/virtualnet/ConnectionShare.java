@@ -25,7 +25,7 @@ final class ConnectionShare {
 
     /** Returns true if the connection is selected. Both of its directions always get the same result. */
     boolean includes(LinkId link, Object connection) {
-        return selected.computeIfAbsent(connection, key -> selectNext(link));
+        return selected.computeIfAbsent(connection, _ -> selectNext(link));
     }
 
     private boolean selectNext(LinkId link) {

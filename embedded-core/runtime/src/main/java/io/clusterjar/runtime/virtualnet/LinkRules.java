@@ -33,7 +33,7 @@ public final class LinkRules {
         if (jitterNs == 0) {
             return new Steady(new Latency(fixedNs, () -> 0), SETTLING_HOPS * fixedNs);
         }
-        return (link, random, nowNs) -> new Latency(fixedNs, () -> (long) (random.nextDouble() * jitterNs));
+        return (_, random, _) -> new Latency(fixedNs, () -> (long) (random.nextDouble() * jitterNs));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class LinkRules {
         if (!(probability >= 0 && probability <= 1)) {
             throw new IllegalArgumentException("probability=" + probability + " must be between 0 and 1");
         }
-        return (link, random, nowNs) -> (lengthBytes, now) -> stallNs(probability, random);
+        return (_, random, _) -> (_, _) -> stallNs(probability, random);
     }
 
     /** Limits the total throughput of all streams on the link. */
@@ -52,7 +52,7 @@ public final class LinkRules {
         if (bytesPerSecond <= 0) {
             throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " must be positive");
         }
-        return (link, random, nowNs) -> new Bandwidth(bytesPerSecond);
+        return (_, _, _) -> new Bandwidth(bytesPerSecond);
     }
 
     /** Alternates between healthy for {@code up} and black-holed for {@code down}, starting healthy. */
@@ -62,7 +62,7 @@ public final class LinkRules {
         if (upNs + downNs == 0) {
             throw new IllegalArgumentException("up=0s and down=0s must not both be zero");
         }
-        return (link, random, nowNs) -> new Flaky(nowNs, upNs, downNs);
+        return (_, _, nowNs) -> new Flaky(nowNs, upNs, downNs);
     }
 
     private static long stallNs(double probability, RandomSource random) {

@@ -106,7 +106,7 @@ public final class ListenerRegistry {
 
     /** Returns a closed listener for an unknown address, so that connecting is refused. */
     public static Entry closedEntry(Address at, StreamOwner external) {
-        Entry entry = new Entry(Map.of(), at, external, stream -> {
+        Entry entry = new Entry(Map.of(), at, external, _ -> {
             throw new IllegalStateException("No node is listening on " + at);
         });
         entry.close();
@@ -175,7 +175,7 @@ public final class ListenerRegistry {
             Net.StreamAcceptor current = acceptor;
             return current != null
                     ? current
-                    : stream -> {
+                    : _ -> {
                         throw new IllegalStateException("The listener on " + address + " is closed");
                     };
         }

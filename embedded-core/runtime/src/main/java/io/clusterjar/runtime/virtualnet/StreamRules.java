@@ -23,7 +23,7 @@ public final class StreamRules {
             throw new IllegalArgumentException("maxBytes=" + maxBytes + " must be 1 or more");
         }
         long gapNs = positiveNs("gap", gap);
-        return new Factory(() -> new PerConnection(startNs -> new Slicer(maxBytes, gapNs)), LinkRule.NEVER);
+        return new Factory(() -> new PerConnection(_ -> new Slicer(maxBytes, gapNs)), LinkRule.NEVER);
     }
 
     /** Closes a connection once it has delivered {@code bytes} in one direction. */
@@ -31,7 +31,7 @@ public final class StreamRules {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes=" + bytes + " must be 0 or more");
         }
-        return new Factory(() -> new PerConnection(startNs -> new ByteLimit(bytes)), LinkRule.NEVER);
+        return new Factory(() -> new PerConnection(_ -> new ByteLimit(bytes)), LinkRule.NEVER);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class StreamRules {
     }
 
     private static final class DropOpen implements LinkRule.Factory {
-        private static final LinkRule UNAFFECTED = (lengthBytes, nowNs) -> 0;
+        private static final LinkRule UNAFFECTED = (_, _) -> 0;
 
         private boolean applied;
         private final PerConnection rules = new PerConnection(startNs -> applied ? UNAFFECTED : new Dropped(startNs));
@@ -123,7 +123,7 @@ public final class StreamRules {
 
         @Override
         public LinkRule forConnection(Object connection, long nowNs) {
-            return rules.computeIfAbsent(connection, key -> factory.apply(nowNs));
+            return rules.computeIfAbsent(connection, _ -> factory.apply(nowNs));
         }
     }
 

@@ -329,7 +329,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
         }
         try {
             sendSyn(successor);
-        } catch (OutOfMemoryError e) { // retry, or the connect would never be answered
+        } catch (OutOfMemoryError _) { // retry, or the connect would never be answered
             owner.eventLoop().awaitMemory();
             sendSyn(successor);
         }

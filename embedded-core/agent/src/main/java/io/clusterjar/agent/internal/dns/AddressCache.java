@@ -67,7 +67,7 @@ final class AddressCache {
     private static @Nullable Integer parse(@Nullable String text) {
         try {
             return text == null ? null : Integer.valueOf(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return null; // the JDK ignores such a value
         }
     }

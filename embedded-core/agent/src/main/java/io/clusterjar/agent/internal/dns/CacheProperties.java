@@ -45,6 +45,6 @@ public final class CacheProperties {
         Task task = Task.running();
         return task == null || !key.startsWith(PREFIX)
                 ? null
-                : task.process().attachment(CacheProperties.class, process -> new CacheProperties());
+                : task.process().attachment(CacheProperties.class, _ -> new CacheProperties());
     }
 }

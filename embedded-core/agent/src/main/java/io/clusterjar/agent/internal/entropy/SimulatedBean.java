@@ -45,7 +45,7 @@ final class SimulatedBean implements InvocationHandler {
         final Map<String, Object> values = new HashMap<>();
 
         static Map<String, Object> of(Task task) {
-            return task.process().attachment(Settings.class, process -> new Settings()).values;
+            return task.process().attachment(Settings.class, _ -> new Settings()).values;
         }
 
         /** Returns the same key for a getter and its setter. */

@@ -35,7 +35,7 @@ public final class ReflectiveCalls {
         redirect(rules, "unreflect", "Ljava/lang/reflect/Method;");
         Hook method = rules.hook(ReflectiveCalls.class, "method");
         Hook arguments = rules.hook(ReflectiveCalls.class, "arguments");
-        rules.visitApplication((next, context) -> new InvokeVisitor(next, method, arguments));
+        rules.visitApplication((next, _) -> new InvokeVisitor(next, method, arguments));
     }
 
     private static void redirect(Rules rules, String name, String parameters) {

@@ -51,7 +51,7 @@ final class ClientLink implements StreamHandler {
     private final List<Task> waiters = new ArrayList<>();
     private @Nullable Request request;
     private Runnable afterClose = () -> {};
-    private Consumer<Request> onCancel = cancelled -> {};
+    private Consumer<Request> onCancel = _ -> {};
     private int requestBytes;
     private boolean replied;
     private boolean established;
@@ -61,7 +61,7 @@ final class ClientLink implements StreamHandler {
     ClientLink(Database database, SimProcess process) {
         this.database = database;
         this.process = process;
-        this.links = process.attachment(Links.class, unused -> new Links());
+        this.links = process.attachment(Links.class, _ -> new Links());
         this.ordinal = ++links.opened;
         this.number = database.expect(this);
         this.stream = process.client().connect(Database.ADDRESS, this);

@@ -50,7 +50,7 @@ record DatabaseUrl(String name, String text, Properties properties, int networkT
     /** Parses an in-memory URL. The n-th random name of each process selects the same database. */
     static DatabaseUrl parse(String url, @Nullable Properties info, SimProcess process) throws SQLException {
         String[] parts = SEPARATOR.split(url.substring(IN_MEMORY.length()), -1);
-        List<String> seen = process.attachment(RandomNames.class, unused -> new RandomNames()).seen;
+        List<String> seen = process.attachment(RandomNames.class, _ -> new RandomNames()).seen;
         String name = UUID.matcher(parts[0]).replaceAll(match -> {
             if (!seen.contains(match.group())) {
                 seen.add(match.group());

@@ -28,7 +28,7 @@ final class Drivers {
     }
 
     static Drivers of(Task task) {
-        return task.process().attachment(Drivers.class, process -> new Drivers(task));
+        return task.process().attachment(Drivers.class, _ -> new Drivers(task));
     }
 
     ClassLoader loader() {

@@ -196,7 +196,7 @@ final class JdbcProxy implements InvocationHandler {
         shared.warnings.onError(text, error);
         if (!shared.autoCommit && shared.rules.abortsOnError()) {
             shared.inTransaction = true;
-            send(new Request(Request.Type.CONTROL, "ABORT, because a statement was invalid", session -> {
+            send(new Request(Request.Type.CONTROL, "ABORT, because a statement was invalid", _ -> {
                 shared.rules.onError(error);
                 return null;
             }));
@@ -209,15 +209,15 @@ final class JdbcProxy implements InvocationHandler {
             return call(method, arguments);
         }
         shared.inTransaction = false;
-        return send(new Request(type, type.name(), session -> call(method, arguments)));
+        return send(new Request(type, type.name(), _ -> call(method, arguments)));
     }
 
     private boolean isValid(int timeoutSeconds) {
         try {
-            Request ping = new Request(Request.Type.CONTROL, "PING", session -> !((Connection) target).isClosed());
+            Request ping = new Request(Request.Type.CONTROL, "PING", _ -> !((Connection) target).isClosed());
             long timeoutMs = timeoutSeconds == 0 ? shared.networkTimeoutMs : TimeUnit.SECONDS.toMillis(timeoutSeconds);
             return Boolean.TRUE.equals(shared.link.call(ping, timeoutMs));
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return false; // as the method specifies
         }
     }
@@ -257,7 +257,7 @@ final class JdbcProxy implements InvocationHandler {
         shared.catalog.beforeStatement(statement, shared.link.process());
         Request.Type type = typeOf(statement);
         shared.inTransaction = type == Request.Type.STATEMENT;
-        Request request = new Request(type, text, () -> withParameters(text), session -> call(method, arguments));
+        Request request = new Request(type, text, () -> withParameters(text), _ -> call(method, arguments));
         request.statement = target instanceof Statement executed ? executed : null;
         request.timeoutSeconds = queryTimeoutSeconds;
         lastRequest = request;
@@ -314,7 +314,7 @@ final class JdbcProxy implements InvocationHandler {
 
     private @Nullable Object sendSavepointCommand(String text, Method method, @Nullable Object[] arguments)
             throws SQLException {
-        Request request = new Request(Request.Type.CONTROL, text, session -> call(method, arguments));
+        Request request = new Request(Request.Type.CONTROL, text, _ -> call(method, arguments));
         request.savepoint = arguments.length == 0 ? null : arguments[0];
         return send(request);
     }

@@ -40,7 +40,7 @@ public final class Schemas {
     private final Scheduler scheduler;
     private final Map<String, Catalog> catalogs = new LinkedHashMap<>();
     private final Map<String, Progress> progress = new HashMap<>();
-    private Consumer<String> discard = name -> {};
+    private Consumer<String> discard = _ -> {};
 
     /** The completed set-ups of one database, and the process that is running one. */
     private static final class Progress {
@@ -74,12 +74,11 @@ public final class Schemas {
         SimProcess process = Objects.requireNonNull(Task.current()).process();
         Schemas schemas = of(process.scheduler());
         String name = url == null ? DatabaseUrl.DEFAULT_NAME : DatabaseUrl.stableName(url);
-        Progress state =
-                name.isEmpty() ? new Progress() : schemas.progress.computeIfAbsent(name, key -> new Progress());
+        Progress state = name.isEmpty() ? new Progress() : schemas.progress.computeIfAbsent(name, _ -> new Progress());
         while (state.running != null && !state.applications.contains(application)) {
             schemas.scheduler.run().await(() -> state.running == null, UNBOUNDED);
         }
-        return process.attachment(Setup.class, unused -> schemas.new Setup(state, process, application, scripts));
+        return process.attachment(Setup.class, _ -> schemas.new Setup(state, process, application, scripts));
     }
 
     /** The schema set-up of one start. */

@@ -75,7 +75,7 @@ final class SnapshotCheck {
                 commitsAtStart = database.commits();
             }
             return false;
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return false; // unknown: the query exceeds MAX_ROWS, or needs its session, as for a temporary table
         }
     }

@@ -67,7 +67,7 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
         postpone(invocation, call, context);
         Method method = call.getExecutable();
         List<Object> objects = context.getRequiredTestInstances().getAllInstances();
-        ApplicationSpec workload = workload(method, objects, failure -> true, true);
+        ApplicationSpec workload = workload(method, objects, _ -> true, true);
         Simulation simulation = seed.request().simulationWithoutTls().workload(workload);
         try (PreparedRun prepared = seed.prepare(simulation, context)) {
             SeedResult result = Reruns.play(

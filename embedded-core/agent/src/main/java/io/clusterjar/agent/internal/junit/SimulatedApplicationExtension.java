@@ -69,7 +69,7 @@ public final class SimulatedApplicationExtension implements TestTemplateInvocati
                 .getStore(NAMESPACE)
                 .getOrComputeIfAbsent(
                         List.of(source, packages),
-                        key -> new Loaders(Installation.newLoaderPool(source, packages)),
+                        _ -> new Loaders(Installation.newLoaderPool(source, packages)),
                         Loaders.class);
         return Objects.requireNonNull(loaders).pool();
     }

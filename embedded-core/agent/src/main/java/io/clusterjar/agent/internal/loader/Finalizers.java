@@ -15,7 +15,7 @@ public final class Finalizers extends ClassVisitor {
     }
 
     public static void register(Rules rules) {
-        rules.visitApplication((next, context) -> new Finalizers(next));
+        rules.visitApplication((next, _) -> new Finalizers(next));
     }
 
     @Override

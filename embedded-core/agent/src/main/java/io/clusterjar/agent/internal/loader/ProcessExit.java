@@ -62,7 +62,7 @@ public final class ProcessExit {
     }
 
     private static ProcessExit of(Task task) {
-        return task.process().attachment(ProcessExit.class, process -> new ProcessExit());
+        return task.process().attachment(ProcessExit.class, _ -> new ProcessExit());
     }
 
     private static AppInstance instance(Task task, int status) {

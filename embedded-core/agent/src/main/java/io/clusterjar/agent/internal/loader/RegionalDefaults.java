@@ -88,8 +88,6 @@ public final class RegionalDefaults {
     }
 
     private static @Nullable RegionalDefaults own(@Nullable Task task) {
-        return task == null
-                ? null
-                : task.process().attachment(RegionalDefaults.class, process -> new RegionalDefaults());
+        return task == null ? null : task.process().attachment(RegionalDefaults.class, _ -> new RegionalDefaults());
     }
 }

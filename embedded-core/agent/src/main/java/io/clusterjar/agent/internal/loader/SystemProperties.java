@@ -113,7 +113,7 @@ public final class SystemProperties {
         String text = key == null || key.isEmpty() ? null : getProperty(key);
         try {
             return text == null ? fallback : parser.apply(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return fallback; // as Integer.getInteger specifies
         }
     }
@@ -126,7 +126,7 @@ public final class SystemProperties {
     }
 
     private static SystemProperties of(Task task) {
-        return task.process().attachment(SystemProperties.class, process -> new SystemProperties());
+        return task.process().attachment(SystemProperties.class, _ -> new SystemProperties());
     }
 
     private static Properties copy() {

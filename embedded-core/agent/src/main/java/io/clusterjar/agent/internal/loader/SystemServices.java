@@ -24,7 +24,7 @@ public final class SystemServices extends ClassVisitor {
     /** Registers the rule. */
     public static void register(Rules rules) {
         Hook hook = rules.hook(SystemServices.class, "providerLoader");
-        rules.visitApplication((next, context) -> new SystemServices(next, hook));
+        rules.visitApplication((next, _) -> new SystemServices(next, hook));
     }
 
     /** Returns the loader in which to search for the providers of a service. Null denotes the system class loader. */

@@ -36,7 +36,7 @@ public final class Hosts {
     }
 
     static Hosts of(SimProcess process) {
-        return process.attachment(Hosts.class, unused -> of(process.scheduler().run()));
+        return process.attachment(Hosts.class, _ -> of(process.scheduler().run()));
     }
 
     /** Adds the host of an instance or of the test. */

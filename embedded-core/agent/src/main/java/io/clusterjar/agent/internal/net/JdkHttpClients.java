@@ -42,7 +42,7 @@ public final class JdkHttpClients {
     }
 
     private static JdkHttpClients of(SimProcess process) {
-        return process.attachment(JdkHttpClients.class, unused -> new JdkHttpClients());
+        return process.attachment(JdkHttpClients.class, _ -> new JdkHttpClients());
     }
 
     public static long nanoTime() {

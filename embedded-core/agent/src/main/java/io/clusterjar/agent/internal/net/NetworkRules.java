@@ -48,9 +48,9 @@ public final class NetworkRules {
         }
         // Without a factory, a socket is wrapped in a SOCKS client, which measures the connect timeout in real time.
         Hook factory = rules.hook(SocketHooks.class, "socketFactory");
-        rules.visitJdk((next, context) -> new FactoryVisitor(next, factory), "java/net/Socket");
+        rules.visitJdk((next, _) -> new FactoryVisitor(next, factory), "java/net/Socket");
         Hook serverFactory = rules.hook(SocketHooks.class, "serverSocketFactory");
-        rules.visitJdk((next, context) -> new FactoryVisitor(next, serverFactory), "java/net/ServerSocket");
+        rules.visitJdk((next, _) -> new FactoryVisitor(next, serverFactory), "java/net/ServerSocket");
     }
 
     private static void http(Rules rules) {

@@ -14,7 +14,7 @@ final class ProcessSockets implements SimProcess.Resource {
     private int connects;
 
     static ProcessSockets of(SimProcess process) {
-        return process.attachment(ProcessSockets.class, unused -> new ProcessSockets());
+        return process.attachment(ProcessSockets.class, _ -> new ProcessSockets());
     }
 
     /** Returns the position of a new outgoing connection, from 1. */

@@ -77,13 +77,13 @@ public final class UrlConnections {
 
     private static Deque<Idle> connectionsTo(URL url) {
         Task task = Objects.requireNonNull(Task.current());
-        UrlConnections own = task.process().attachment(UrlConnections.class, unused -> new UrlConnections());
+        UrlConnections own = task.process().attachment(UrlConnections.class, _ -> new UrlConnections());
         long nowNs = task.process().scheduler().nowNs();
         for (Deque<Idle> connections : own.idle.values()) {
             while (!connections.isEmpty() && connections.getLast().expiresNs() <= nowNs) {
                 JdkUrlConnections.close(connections.removeLast().connection());
             }
         }
-        return own.idle.computeIfAbsent(url.getProtocol() + "://" + url.getAuthority(), server -> new ArrayDeque<>());
+        return own.idle.computeIfAbsent(url.getProtocol() + "://" + url.getAuthority(), _ -> new ArrayDeque<>());
     }
 }

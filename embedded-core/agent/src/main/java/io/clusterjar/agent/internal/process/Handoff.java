@@ -156,7 +156,7 @@ final class Handoff {
         while (true) {
             try {
                 monitor.wait();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 if (running == task) {
                     return;
                 }
@@ -189,7 +189,7 @@ final class Handoff {
                 if (task.isDone()) {
                     task.thread().join(task.isAbandoned() ? ABANDONED_EXIT_TIMEOUT_MS : EXIT_TIMEOUT_MS);
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             }
             if (!task.isAbandoned()) {

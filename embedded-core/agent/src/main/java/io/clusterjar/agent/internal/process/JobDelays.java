@@ -96,7 +96,7 @@ public final class JobDelays {
 
     /** Returns the runs of an instance that can still make a call. */
     private List<JobRun> runsOf(String instance) {
-        List<JobRun> current = runs.computeIfAbsent(instance, unused -> new ArrayList<>());
+        List<JobRun> current = runs.computeIfAbsent(instance, _ -> new ArrayList<>());
         current.removeIf(job -> job.isOver(scheduler.nowNs()));
         return current;
     }

@@ -65,7 +65,7 @@ public final class Pacing {
     }
 
     private Writes writes() {
-        return task.process().attachment(Writes.class, process -> new Writes());
+        return task.process().attachment(Writes.class, _ -> new Writes());
     }
 
     /** Counts one backward jump in application code. */

@@ -12,7 +12,7 @@ public final class ThreadIds {
     private ThreadIds() {}
 
     private static ThreadIds of(Task task) {
-        return task.process().attachment(ThreadIds.class, process -> new ThreadIds());
+        return task.process().attachment(ThreadIds.class, _ -> new ThreadIds());
     }
 
     /** Returns the ID that the application reads. */

@@ -32,7 +32,7 @@ public final class Hierarchy {
 
     /** Returns the one object of this type that caches facts about these classes, creating it on first use. */
     public <T> T attachment(Class<T> type, Function<Hierarchy, T> factory) {
-        return type.cast(attachments.computeIfAbsent(type, key -> factory.apply(this)));
+        return type.cast(attachments.computeIfAbsent(type, _ -> factory.apply(this)));
     }
 
     /** Reads the file of a class again. */

@@ -44,7 +44,7 @@ public final class Rules {
     public Redirect redirect(String method, Class<?> hookClass, String hook) {
         Redirect redirect = new Redirect(Member.parse(method), overloads(hookClass, hook));
         redirectsByName
-                .computeIfAbsent(redirect.target.name(), name -> new ArrayList<>())
+                .computeIfAbsent(redirect.target.name(), _ -> new ArrayList<>())
                 .add(redirect);
         return redirect;
     }
@@ -183,7 +183,7 @@ public final class Rules {
     private Patch patch(String method, Patch.Kind kind, List<Hook> first, List<Hook> values) {
         Patch patch = new Patch(Member.parse(method), kind, first, values);
         patchesByOwner
-                .computeIfAbsent(patch.target.owner(), owner -> new ArrayList<>())
+                .computeIfAbsent(patch.target.owner(), _ -> new ArrayList<>())
                 .add(patch);
         return patch;
     }

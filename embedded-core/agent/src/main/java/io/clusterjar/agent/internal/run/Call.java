@@ -26,7 +26,7 @@ final class Call<T extends @Nullable Object> {
         this.process = process;
         this.coverage = AppWorkload.instancesOf(process.scheduler().run()).coverage();
         coverage.onRequestStarted(process.name());
-        process.start("call-" + ++process.attachment(Numbers.class, unused -> new Numbers()).last, () -> run(task));
+        process.start("call-" + ++process.attachment(Numbers.class, _ -> new Numbers()).last, () -> run(task));
     }
 
     private void run(Callable<T> task) {

@@ -53,7 +53,7 @@ final class LogLevels {
                 return null;
             }
             DocumentBuilder parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
-            parser.setEntityResolver((publicId, systemId) -> new InputSource(Reader.nullReader()));
+            parser.setEntityResolver((_, _) -> new InputSource(Reader.nullReader()));
             return parser.parse(in).getDocumentElement();
         } catch (IOException | SAXException | ParserConfigurationException e) {
             loader.warnOnce("Cannot read the levels of the " + fileStem + " configuration: " + e);

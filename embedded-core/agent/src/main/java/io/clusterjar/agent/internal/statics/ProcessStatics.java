@@ -45,7 +45,7 @@ final class ProcessStatics {
     StaticValues innermostInitializer() {
         return byClass.values().stream()
                 .filter(StaticValues::isInitializingOnThisThread)
-                .reduce((outer, inner) -> inner)
+                .reduce((_, inner) -> inner)
                 .orElse(null);
     }
 }

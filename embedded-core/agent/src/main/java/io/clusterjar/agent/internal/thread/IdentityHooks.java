@@ -20,7 +20,7 @@ public final class IdentityHooks {
         int pools;
 
         static Counters of(Task task) {
-            return task.process().attachment(Counters.class, process -> new Counters());
+            return task.process().attachment(Counters.class, _ -> new Counters());
         }
 
         static Counters current() {

@@ -88,7 +88,7 @@ public final class PoolHooks {
     private static CompletableFuture<?> unlessDone(CompletableFuture<?> future, Runnable action, long delayNs) {
         if (!future.isDone()) {
             Future<?> timer = ProcessPools.current().schedule(action, delayNs);
-            future.whenComplete((result, failure) -> timer.cancel(false));
+            future.whenComplete((_, _) -> timer.cancel(false));
         }
         return future;
     }

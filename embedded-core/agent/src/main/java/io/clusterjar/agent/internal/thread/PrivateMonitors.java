@@ -28,9 +28,9 @@ final class PrivateMonitors {
             return monitor;
         }
         return task.process()
-                .attachment(PrivateMonitors.class, process -> new PrivateMonitors())
+                .attachment(PrivateMonitors.class, _ -> new PrivateMonitors())
                 .substitutes
-                .computeIfAbsent(monitor, key -> new Object());
+                .computeIfAbsent(monitor, _ -> new Object());
     }
 
     /** Returns the substitute if the calling thread holds its monitor, and otherwise the object itself. */

@@ -21,7 +21,7 @@ public final class ThreadHooks {
         UncaughtExceptionHandler handler;
 
         static DefaultHandler of(Task task) {
-            return task.process().attachment(DefaultHandler.class, process -> new DefaultHandler());
+            return task.process().attachment(DefaultHandler.class, _ -> new DefaultHandler());
         }
     }
 

@@ -50,12 +50,10 @@ public final class NativeOptionRules {
         }
         return switch (name) {
             case "io/lettuce/core/ConnectionBuilder" ->
-                context.mentions("TcpUserTimeout")
-                        ? methods(next, (method, code) -> offerUserTimeout(code, name))
-                        : next;
+                context.mentions("TcpUserTimeout") ? methods(next, (_, code) -> offerUserTimeout(code, name)) : next;
             case "org/redisson/connection/ServiceManager", "org/redisson/connection/MasterSlaveConnectionManager" ->
-                context.mentions(EPOLL_GROUP) ? methods(next, (method, code) -> useNioEventLoops(code, name)) : next;
-            case "org/redisson/client/RedisClient" -> methods(next, (method, code) -> useNioChannels(code));
+                context.mentions(EPOLL_GROUP) ? methods(next, (_, code) -> useNioEventLoops(code, name)) : next;
+            case "org/redisson/client/RedisClient" -> methods(next, (_, code) -> useNioChannels(code));
             default -> next;
         };
     }

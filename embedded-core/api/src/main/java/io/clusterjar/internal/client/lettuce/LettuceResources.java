@@ -31,7 +31,7 @@ public final class LettuceResources {
             Method getCustomizer = type.getMethod("nettyCustomizer");
             Object customizer =
                     addingEventLoops(getCustomizer.getReturnType(), getCustomizer.invoke(resources), clients);
-            return Reflection.implement(type, (self, method, arguments) -> switch (method.getName()) {
+            return Reflection.implement(type, (_, method, arguments) -> switch (method.getName()) {
                 case "timer" -> timer.proxy();
                 case "nettyCustomizer" -> customizer;
                 case "mutate" ->
@@ -77,7 +77,7 @@ public final class LettuceResources {
 
     /** Returns a {@code NettyCustomizer} that registers all event loops of a client, since a reconnect can use any. */
     private static Object addingEventLoops(Class<?> type, Object original, PacedClients clients) {
-        return Reflection.implement(type, (self, method, arguments) -> {
+        return Reflection.implement(type, (_, method, arguments) -> {
             if (method.getName().equals("afterBootstrapInitialized")) {
                 Object config =
                         method.getParameterTypes()[0].getMethod("config").invoke(arguments[0]);

@@ -51,7 +51,7 @@ final class NettyTimer {
         run = taskType.getMethod("run", timeoutType);
         proxy = Reflection.implement(
                 timerType,
-                (self, method, arguments) -> method.equals(newTimeout)
+                (_, method, arguments) -> method.equals(newTimeout)
                         ? schedule(arguments[0], ((TimeUnit) arguments[2]).toNanos((Long) arguments[1]))
                         : stop());
     }
@@ -96,7 +96,7 @@ final class NettyTimer {
 
         Timeout(Object task) {
             this.task = task;
-            handle = Reflection.implement(timeoutType, (self, method, arguments) -> switch (method.getName()) {
+            handle = Reflection.implement(timeoutType, (_, method, _) -> switch (method.getName()) {
                 case "timer" -> proxy;
                 case "task" -> task;
                 case "isExpired" -> state.get() == State.EXPIRED;
@@ -132,7 +132,7 @@ final class NettyTimer {
 
         @Override
         public void orphan(long remainingNs) {
-            Object expiry = Reflection.implement(taskType, (self, method, arguments) -> {
+            Object expiry = Reflection.implement(taskType, (_, _, _) -> {
                 expire();
                 return null;
             });

@@ -245,7 +245,7 @@ public final class FaultTable {
                 new FaultType(kind, DISK, "", "Copies a node's files, and restores that copy whenever the node stops.");
             case DROP_OPEN ->
                 new FaultType(kind, LINKS, "", "Silently drops the connections that are open now. New ones work.")
-                        .rule(it -> StreamRules.dropOpen());
+                        .rule(_ -> StreamRules.dropOpen());
             case FULL_HEAP ->
                 new FaultType(
                                 kind,

@@ -86,7 +86,7 @@ public final class FaultValue {
     /** Returns a copy with each selector transformed. */
     public FaultValue withSelectors(UnaryOperator<Selector> mapper) {
         Map<String, Object> mapped = new LinkedHashMap<>(arguments);
-        mapped.replaceAll((name, value) -> value instanceof Selector selector ? mapper.apply(selector) : value);
+        mapped.replaceAll((_, value) -> value instanceof Selector selector ? mapper.apply(selector) : value);
         return of(type, mapped);
     }
 

@@ -103,7 +103,7 @@ public final class LegacySyntax {
         Map<String, String> options = words.options;
         options.remove("nth", "0");
         for (String name : List.of("command", "key")) {
-            options.computeIfPresent(name, (key, value) -> value.isEmpty() ? null : FaultSyntax.quote(value));
+            options.computeIfPresent(name, (_, value) -> value.isEmpty() ? null : FaultSyntax.quote(value));
         }
         if (options.containsKey("error")) {
             options.put("error", take(words, ERROR).toString());
@@ -120,7 +120,7 @@ public final class LegacySyntax {
     }
 
     private static String failover(Map<String, String> options) {
-        options.computeIfPresent("mode", (name, mode) -> mode.equalsIgnoreCase("agreed") ? null : mode);
+        options.computeIfPresent("mode", (_, mode) -> mode.equalsIgnoreCase("agreed") ? null : mode);
         return "failover";
     }
 
@@ -144,7 +144,7 @@ public final class LegacySyntax {
 
     private static String withUnit(String kind, Map<String, String> options, String unit, String... names) {
         for (String name : names) {
-            options.computeIfPresent(name, (key, value) -> withUnit(value, unit));
+            options.computeIfPresent(name, (_, value) -> withUnit(value, unit));
         }
         return kind;
     }

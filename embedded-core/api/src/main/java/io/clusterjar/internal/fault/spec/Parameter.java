@@ -238,7 +238,7 @@ public final class Parameter {
         }
         try {
             return type == Type.INTEGER ? (Object) Long.valueOf(value.toString()) : Double.valueOf(value.toString());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw invalid(value, type == Type.INTEGER ? "must be an integer" : "must be a number");
         }
     }

@@ -43,7 +43,7 @@ public final class AppCalls {
     private final List<Trigger> triggers = new ArrayList<>();
     private final Map<FaultValue, Hit> hits = new LinkedHashMap<>();
     private long startNs;
-    private Consumer<AppCall> listener = call -> {};
+    private Consumer<AppCall> listener = _ -> {};
 
     AppCalls(Deployment deployment, RequestCoverage coverage) {
         this.deployment = deployment;

@@ -29,7 +29,7 @@ final class CallPlaces {
     /** Counts a call, and returns its place. */
     CallPlace visit(CallText call) {
         String verb = call.protocol() + " " + call.verb();
-        Map<String, Integer> counts = countsByVerb.computeIfAbsent(verb, unused -> new HashMap<>());
+        Map<String, Integer> counts = countsByVerb.computeIfAbsent(verb, _ -> new HashMap<>());
         int limit = call.protocol() == CallText.Protocol.SQL ? MAX_PER_SQL_VERB : MAX_PER_COMMAND;
         String own = call.place();
         boolean isDistinct = counts.size() < limit || counts.containsKey(own);

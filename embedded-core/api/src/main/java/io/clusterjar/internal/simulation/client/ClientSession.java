@@ -76,7 +76,7 @@ public final class ClientSession {
     public PendingCommand prepare(@Nullable Address first, String... args) {
         byte[][] bytes = RequestArgs.utf8(args);
         PendingCommand command = new PendingCommand(this, topology.route(slotOf(bytes), first), bytes);
-        command.addListener((value, failure) -> {
+        command.addListener((_, failure) -> {
             if (failure == null && mayWrite(bytes)) {
                 written.add(command.target());
             }

@@ -112,7 +112,7 @@ final class Batch {
             Thread.currentThread().interrupt();
             unsent = call -> Call.interrupted(call.command(), e);
         } catch (ClusterjarException closed) {
-            unsent = call -> closed;
+            unsent = _ -> closed;
         } finally {
             wave.keySet().forEach(connections::drop); // an Error can leave replies unread
         }
@@ -125,7 +125,7 @@ final class Batch {
                             ? entry.outcome
                             : unsentByName.computeIfAbsent(
                                     Call.nameOf(entry.call.command()),
-                                    name -> new Outcome(null, failure.apply(entry.call))));
+                                    _ -> new Outcome(null, failure.apply(entry.call))));
         }
         return outcomes;
     }
@@ -162,12 +162,12 @@ final class Batch {
     }
 
     private Target targetOf(Entry entry) {
-        return targets.computeIfAbsent(entry.lane, lane -> session.ownerOf(entry.call.slot(), attempt));
+        return targets.computeIfAbsent(entry.lane, _ -> session.ownerOf(entry.call.slot(), attempt));
     }
 
     /** Adds a command to the next wave, and returns the length of its pipeline. */
     private long add(Target target, Entry entry) {
-        Pipeline pipeline = wave.computeIfAbsent(target, any -> new Pipeline());
+        Pipeline pipeline = wave.computeIfAbsent(target, _ -> new Pipeline());
         pipeline.entries.add(entry);
         pipeline.requests.add(entry.call.request());
         if (entry.call.runsScript()) {
@@ -272,14 +272,14 @@ final class Batch {
                         entry,
                         unconfirmed.computeIfAbsent(
                                 Call.nameOf(entry.call.command()),
-                                name -> new Outcome(null, entry.call.unconfirmed(failure))));
+                                _ -> new Outcome(null, entry.call.unconfirmed(failure))));
             }
         }
     }
 
     private void reject(Entry entry, Outcome rejection) {
         entry.rejection = rejection;
-        rejected.computeIfAbsent(entry.lane, lane -> new ArrayList<>()).add(entry);
+        rejected.computeIfAbsent(entry.lane, _ -> new ArrayList<>()).add(entry);
         targets.remove(entry.lane);
     }
 

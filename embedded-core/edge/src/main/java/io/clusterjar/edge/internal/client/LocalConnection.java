@@ -80,7 +80,7 @@ final class LocalConnection implements NodeConnection {
                 }
                 try {
                     waits.acquire(events, leftNs);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     interrupted = true;
                     endNs -= Math.max(0, endNs - waits.nowNs() - INTERRUPT_GRACE_NS);
                 }

@@ -46,7 +46,7 @@ public final class SessionPool implements AutoCloseable {
 
     /** Creates the client of a machine. The first of its nodes must be running. */
     public SessionPool(String machine, List<Server> servers) {
-        this(machine, servers, error -> {});
+        this(machine, servers, _ -> {});
     }
 
     /** Creates a client that passes each {@link LinkageError} to {@code onUnusableClass} before it throws it. */
@@ -190,7 +190,7 @@ public final class SessionPool implements AutoCloseable {
             if (permits.tryAcquire(count, endNs - waits.nowNs(), TimeUnit.NANOSECONDS)) {
                 permits.release(count);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

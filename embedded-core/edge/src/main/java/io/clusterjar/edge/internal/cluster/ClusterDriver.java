@@ -252,7 +252,7 @@ final class ClusterDriver {
                     replicas.add(report.id());
                     replicaSinceMs.putIfAbsent(report.id(), access.nowMs());
                     if (masters.remove(node.name())) { // the cause may affect the whole machine
-                        replicaSinceMs.replaceAll((id, sinceMs) -> access.nowMs());
+                        replicaSinceMs.replaceAll((_, _) -> access.nowMs());
                     }
                 } else if (!report.self().slots().isEmpty()) {
                     masters.add(node.name());

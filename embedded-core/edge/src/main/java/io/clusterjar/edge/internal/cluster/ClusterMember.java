@@ -155,7 +155,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Provides each machine's {@link OutboxCount} in a shared deployment, whose nodes do not report it. */
     public void useOutboxCounts(Function<Address, OptionalLong> counts) {
-        outboxCounts = (unused, address) -> counts.apply(address);
+        outboxCounts = (_, address) -> counts.apply(address);
     }
 
     /** Makes the reachable machines serve every slot, on the calling thread. */

@@ -48,7 +48,7 @@ final class LeftEvents {
                 clock.sleep(POLL_MS);
                 events = counts.apply(removal.machine());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return events.orElse(OutboxCount.UNREADABLE);

@@ -17,7 +17,7 @@ public final class BindAddresses {
     private static boolean isLoopback(String host) {
         try {
             return !host.contains("*") && InetAddress.getByName(host).isLoopbackAddress();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false; // it may resolve to any address later
         }
     }

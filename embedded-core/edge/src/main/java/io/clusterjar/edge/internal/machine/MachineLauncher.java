@@ -23,7 +23,7 @@ public final class MachineLauncher {
 
     /** Starts one standalone node that sets damaged files aside, although it has no master to recover from. */
     public static Machine startContinuingAfterDamage(MachineSettings settings) {
-        return start(settings, null, ServerConfig::continueAfterDamage, config -> {});
+        return start(settings, null, ServerConfig::continueAfterDamage, _ -> {});
     }
 
     /**
@@ -34,7 +34,7 @@ public final class MachineLauncher {
      */
     public static Machine start(
             MachineSettings settings, @Nullable String defaultPassword, Consumer<ServerConfig> beforeStart) {
-        return start(settings, defaultPassword, config -> {}, beforeStart);
+        return start(settings, defaultPassword, _ -> {}, beforeStart);
     }
 
     private static Machine start(

@@ -27,7 +27,7 @@ final class EventLimiter {
 
     void offer(EdgeEvent event, long nowNs) {
         Bucket bucket =
-                buckets.computeIfAbsent(new Subject(event.node(), groupOf(event.type())), unused -> new Bucket(nowNs));
+                buckets.computeIfAbsent(new Subject(event.node(), groupOf(event.type())), _ -> new Bucket(nowNs));
         bucket.suppressed += bucket.latest == null ? 0 : 1;
         bucket.latest = event;
         bucket.deliverIfDue(nowNs);

@@ -87,7 +87,7 @@ final class EventQueue {
         while (events.isEmpty() && !closed) {
             try {
                 wait();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 continue; // a listener may interrupt its own thread; only close() ends the delivery
             }
         }

@@ -60,7 +60,7 @@ public final class JmxBeans implements AutoCloseable {
             try {
                 add("type=Machine,machine=" + value, bean);
                 return value;
-            } catch (InstanceAlreadyExistsException e) {
+            } catch (InstanceAlreadyExistsException _) {
                 continue; // another instance in this JVM has the same name
             }
         }
@@ -88,7 +88,7 @@ public final class JmxBeans implements AutoCloseable {
             ObjectName name = names.remove(names.size() - 1);
             try {
                 ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
-            } catch (InstanceNotFoundException e) {
+            } catch (InstanceNotFoundException _) {
                 continue; // a management client has unregistered it
             } catch (JMException e) {
                 throw new IllegalStateException("Cannot unregister the MBean " + name, e);

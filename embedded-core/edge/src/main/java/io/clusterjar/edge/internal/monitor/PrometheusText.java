@@ -26,7 +26,7 @@ final class PrometheusText {
                 String name = nameOf(meter);
                 StringJoiner labels = new StringJoiner(",", "{", "} ");
                 meter.tags(machine).forEach((tag, text) -> labels.add(tag + "=" + quote(text)));
-                families.computeIfAbsent(name, unused -> header(name, meter))
+                families.computeIfAbsent(name, _ -> header(name, meter))
                         .append(name + labels)
                         .append((value == (long) value ? Long.toString((long) value) : value) + "\n");
             }

@@ -34,7 +34,7 @@ public record SyncRecord(long timeMs, boolean hadKeys) {
                 throw new IOException(file + " is damaged");
             }
             return new SyncRecord(Long.parseLong(fields.group(1)), Boolean.parseBoolean(fields.group(2)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return null;
         }
     }

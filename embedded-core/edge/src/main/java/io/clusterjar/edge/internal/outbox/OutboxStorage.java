@@ -97,7 +97,7 @@ final class OutboxStorage implements AutoCloseable {
         if (hasDamagedFiles()) {
             reportDamage();
         }
-        DamageReporter.start(started, (node, report) -> {
+        DamageReporter.start(started, (_, report) -> {
             losses.incrementAndGet();
             reportDamage();
             monitor.warn(EdgeEvent.Type.FILES_DAMAGED, DIRECTORY, report);
@@ -121,7 +121,7 @@ final class OutboxStorage implements AutoCloseable {
     }
 
     private boolean hasDamagedFiles() {
-        String[] names = nodeDirectory.toFile().list((directory, name) -> name.startsWith(SET_ASIDE));
+        String[] names = nodeDirectory.toFile().list((_, name) -> name.startsWith(SET_ASIDE));
         return names == null || names.length > 0; // a directory that cannot be listed may still have them
     }
 

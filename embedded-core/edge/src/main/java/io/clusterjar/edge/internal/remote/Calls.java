@@ -70,9 +70,9 @@ final class Calls implements AutoCloseable {
     <T> T await(Future<T> call) throws IOException {
         try {
             return call.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw timedOut();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (ExecutionException e) {

@@ -113,7 +113,7 @@ final class SiteSurvey {
     private static Address parse(String peer) {
         try {
             return ClusterSettings.parse(peer);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return new Address(peer, 0);
         }
     }

@@ -192,7 +192,7 @@ final class Requests {
     void sleep(long durationMs) {
         try {
             calls.sleep(durationMs);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         checkInterrupt();

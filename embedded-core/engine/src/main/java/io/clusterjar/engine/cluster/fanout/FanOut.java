@@ -269,7 +269,7 @@ final class FanOut {
         Map<String, List<StepReply.Migration>> byTarget = new LinkedHashMap<>();
         for (StepReply reply : replies) {
             for (StepReply.Migration migration : reply.migrations()) {
-                byTarget.computeIfAbsent(migration.targetId(), id -> new ArrayList<>())
+                byTarget.computeIfAbsent(migration.targetId(), _ -> new ArrayList<>())
                         .add(migration);
             }
         }
@@ -291,7 +291,7 @@ final class FanOut {
     }
 
     private void fail(String error) {
-        complete((call, replies) -> call.reply().error(error));
+        complete((call, _) -> call.reply().error(error));
     }
 
     private void complete(Shards.Merger last) {

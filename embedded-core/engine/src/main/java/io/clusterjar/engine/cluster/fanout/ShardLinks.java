@@ -127,7 +127,7 @@ final class ShardLinks {
             List<String> auth = NodeLogin.ofOperator(config);
             if (!auth.isEmpty()) {
                 // If authentication is required and fails, so does the next request.
-                send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), reply -> {});
+                send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), _ -> {});
             }
         }
 

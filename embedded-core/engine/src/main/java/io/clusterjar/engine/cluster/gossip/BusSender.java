@@ -164,7 +164,7 @@ final class BusSender {
 
     /** Sends a packet to all connected nodes that have completed the handshake. */
     void broadcast(BusPacket packet) {
-        broadcast(packet, any -> true);
+        broadcast(packet, _ -> true);
     }
 
     /** Sends a packet to all connected nodes that match {@code filter}. */
@@ -182,7 +182,7 @@ final class BusSender {
 
     /** Sends a pong to all connected nodes. */
     void broadcastPong(long nowMs) {
-        sendPongs(any -> true, nowMs);
+        sendPongs(_ -> true, nowMs);
     }
 
     /** Sends a pong to the replicas of this node or of its master. */

@@ -33,7 +33,7 @@ final class FailureReports {
 
     /** Adds {@code deltaMs} to the times from {@code earliestMs} onwards. */
     void shift(long earliestMs, long deltaMs) {
-        times.replaceAll((reporter, reportedMs) -> reportedMs >= earliestMs ? reportedMs + deltaMs : reportedMs);
+        times.replaceAll((_, reportedMs) -> reportedMs >= earliestMs ? reportedMs + deltaMs : reportedMs);
         oldestMs += Math.min(0, deltaMs);
     }
 

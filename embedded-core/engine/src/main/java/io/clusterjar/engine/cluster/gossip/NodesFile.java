@@ -302,7 +302,7 @@ public final class NodesFile {
     private long number(String text) {
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw parseError("invalid number: " + text);
         }
     }

@@ -31,7 +31,7 @@ final class PeerLink implements RespLink.Owner {
         List<String> auth = config.profile().isValkey() ? NodeLogin.ofReplica(config) : NodeLogin.ofOperator(config);
         if (!auth.isEmpty()) {
             // If authentication is required and fails, so does the next request.
-            send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), reply -> {});
+            send(auth.stream().map(Bytes::latin1).toArray(byte[][]::new), _ -> {});
         }
     }
 

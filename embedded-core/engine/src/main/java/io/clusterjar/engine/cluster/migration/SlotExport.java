@@ -101,7 +101,7 @@ final class SlotExport extends MigrationTask {
                 case PAUSED -> handOff();
                 case GRANTED, SUCCEEDED, FAILED, CANCELLED -> {}
             }
-        } catch (UncheckedIOException | OutOfMemoryError e) {
+        } catch (UncheckedIOException | OutOfMemoryError _) {
             backlog.clear();
             if (phase() != Phase.GRANTED) {
                 abort(AbortReason.OUT_OF_MEMORY);

@@ -56,7 +56,7 @@ record SlotRanges(List<SlotSpan> spans, SlotSet set) {
                         Integer.parseInt(range.substring(0, Math.max(dash, 0))),
                         Integer.parseInt(range.substring(dash + 1))));
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw new CommandError(INVALID_SLOT);
         }
         return of(spans);

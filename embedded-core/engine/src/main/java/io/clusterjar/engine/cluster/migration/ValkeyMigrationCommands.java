@@ -103,7 +103,7 @@ final class ValkeyMigrationCommands {
         try {
             var unused = NumericArgs.parseLong(args, index);
             return true;
-        } catch (CommandError e) {
+        } catch (CommandError _) {
             return false;
         }
     }

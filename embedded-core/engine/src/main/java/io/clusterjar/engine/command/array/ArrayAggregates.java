@@ -72,7 +72,7 @@ final class ArrayAggregates {
     private static @Nullable Operand parse(byte[] element) {
         try {
             return new Operand(LongDouble.parse(element, 0, element.length), element[0] == '-');
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             return null;
         }
     }

@@ -44,7 +44,7 @@ final class ArrayArgs {
                     && !text.startsWith("-+")
                     && !Numbers.isLong(args.buffer(), args.offset(argIndex), args.length(argIndex));
             return wraps ? -Long.parseUnsignedLong(text.substring(1)) : Long.parseUnsignedLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw invalidIndex();
         }
     }

@@ -71,7 +71,7 @@ final class ArrayReads {
             throw CommandError.syntax();
         }
         long limit = args.count() == 6 ? ArrayArgs.limit(args, 5) : Long.MAX_VALUE;
-        return list(call.reply(), ArrayArgs.readOrEmpty(call).range(from, to), element -> true, limit, true);
+        return list(call.reply(), ArrayArgs.readOrEmpty(call).range(from, to), _ -> true, limit, true);
     }
 
     /** Replies with the indexes of up to {@code limit} matching elements. Leaves no partial reply on an error. */

@@ -121,7 +121,7 @@ final class RegexParser {
             case '(' -> group();
             case '[' -> bracket();
             case '\\' -> escape();
-            case '.' -> oneOf(c -> true, false);
+            case '.' -> oneOf(_ -> true, false);
             case '^', '$' -> new Regex.Anchor(first);
             default -> literal(first);
         };

@@ -30,7 +30,7 @@ final class BitOffset {
     private static long parse(Args args, int offset, int length) {
         try {
             return Numbers.parseLong(args.buffer(), offset, length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw outOfRange();
         }
     }

@@ -35,7 +35,7 @@ final class Bits {
     /** Counts the set bits in {@code [from, end)}. */
     static long count(StringValue string, long from, long end) {
         long[] count = {0};
-        forEachPart(string, from, end, (bytes, first, last, shift) -> {
+        forEachPart(string, from, end, (bytes, first, last, _) -> {
             count[0] += count(bytes, first, last);
             return true;
         });

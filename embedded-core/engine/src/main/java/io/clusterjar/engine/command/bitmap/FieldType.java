@@ -29,7 +29,7 @@ record FieldType(boolean signed, int width) {
                 throw invalid();
             }
             return new FieldType(signed, (int) width);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw invalid();
         }
     }

@@ -37,7 +37,7 @@ public final class DumpCommands implements CommandGroup {
                     entry.value().withoutReferences(),
                     call.config().flag(ConfigKey.RDBCOMPRESSION),
                     call::hasMemoryFor);
-        } catch (UncheckedIOException e) { // Reported to the client, so not logged.
+        } catch (UncheckedIOException _) { // Reported to the client, so not logged.
             throw CommandError.outOfMemory();
         }
         return call.reply().bulk(payload);

@@ -110,10 +110,7 @@ final class SortCommand {
             list.forRange(reverse ? list.size() - 1 - from : from, to - from, reverse, elements::add);
         } else if (value instanceof SortedSetValue zset) {
             zset.forRange(
-                    reverse ? zset.size() - 1 - from : from,
-                    to - from,
-                    reverse,
-                    (member, score) -> elements.add(member));
+                    reverse ? zset.size() - 1 - from : from, to - from, reverse, (member, _) -> elements.add(member));
         } else if (value instanceof SetValue set) {
             int[] index = {0};
             set.forEachWhile(member -> {
@@ -143,7 +140,7 @@ final class SortCommand {
             }
             try {
                 items.add(new SortItem(element, weight == null ? 0 : parseScore(call, weight), null));
-            } catch (InvalidNumberException e) {
+            } catch (InvalidNumberException _) {
                 numeric = false; // Continue, because the remaining lookups count as key accesses.
             }
         }

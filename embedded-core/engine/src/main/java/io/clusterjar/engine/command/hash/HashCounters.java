@@ -45,7 +45,7 @@ final class HashCounters {
     private static long parseInteger(byte @Nullable [] value) {
         try {
             return value == null ? 0 : Numbers.parseLong(value, 0, value.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError("ERR hash value is not an integer");
         }
     }
@@ -94,7 +94,7 @@ final class HashCounters {
         LongDouble increment;
         try {
             increment = LongDouble.parse(args.buffer(), args.offset(3), args.length(3));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw CommandError.notAFloat();
         }
         if (!increment.isFinite()) {
@@ -107,7 +107,7 @@ final class HashCounters {
         byte[] text = value == null ? latin1("0") : value;
         try {
             return LongDouble.parse(text, 0, text.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError("ERR hash value is not a float");
         }
     }

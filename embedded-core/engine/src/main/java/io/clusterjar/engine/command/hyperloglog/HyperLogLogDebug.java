@@ -75,7 +75,7 @@ final class HyperLogLogDebug {
             throw new CommandError("ERR HLL encoding is not sparse");
         }
         StringBuilder text = new StringBuilder();
-        SparseRegisters.forEach(hll.string(), (first, span, value, wide) -> {
+        SparseRegisters.forEach(hll.string(), (_, span, value, wide) -> {
             text.append(text.isEmpty() ? "" : " ");
             if (value > 0) {
                 text.append("v:").append(value).append(',').append(span);

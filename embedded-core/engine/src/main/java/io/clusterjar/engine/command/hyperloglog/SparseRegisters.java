@@ -100,7 +100,7 @@ final class SparseRegisters {
 
     /** Merges the registers into {@code max}. Returns false if the runs are corrupt. */
     static boolean mergeInto(byte[] max, StringValue value) {
-        int covered = forEach(value, (first, span, level, wide) -> {
+        int covered = forEach(value, (first, span, level, _) -> {
             if (first + span <= HyperLogLog.REGISTERS && level > 0) {
                 for (int index = first; index < first + span; index++) {
                     max[index] = (byte) Math.max(max[index], level);
@@ -112,7 +112,7 @@ final class SparseRegisters {
 
     /** Adds the register values to a histogram. Returns false if the runs are corrupt. */
     static boolean count(StringValue value, int[] histogram) {
-        return forEach(value, (first, span, level, wide) -> histogram[level] += span) == HyperLogLog.REGISTERS;
+        return forEach(value, (_, span, level, _) -> histogram[level] += span) == HyperLogLog.REGISTERS;
     }
 
     /** Raises a register to {@code level}, unless it is already as high or the string would grow too long. */

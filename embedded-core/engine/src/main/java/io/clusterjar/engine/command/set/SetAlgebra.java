@@ -81,7 +81,7 @@ final class SetAlgebra {
         }
         long maxCount = limit == 0 ? Long.MAX_VALUE : limit;
         long[] count = {0};
-        intersect(sortBySize(lookupSets(call, 2, 2 + (int) keys)), member -> ++count[0] < maxCount);
+        intersect(sortBySize(lookupSets(call, 2, 2 + (int) keys)), _ -> ++count[0] < maxCount);
         return call.reply().integer(count[0]);
     }
 

@@ -98,7 +98,7 @@ final class IncrExCommand {
     private LongDouble parseFloat(int argIndex, String name) {
         try {
             return LongDouble.parse(args.buffer(), args.offset(argIndex), args.length(argIndex));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError("ERR " + name + " is not a valid float");
         }
     }

@@ -49,7 +49,7 @@ final class StringCounters {
     static long parseInteger(@Nullable StringValue value) {
         try {
             return value == null ? 0 : value.parseInteger();
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw CommandError.notAnInteger();
         }
     }
@@ -60,7 +60,7 @@ final class StringCounters {
         LongDouble sum = parseFloat(Call.castForWrite(entry, StringValue.class));
         try {
             sum = sum.plus(LongDouble.parse(args.buffer(), args.offset(2), args.length(2)));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw CommandError.notAFloat();
         }
         if (!sum.isFinite()) {
@@ -77,7 +77,7 @@ final class StringCounters {
         try {
             byte[] text = value == null ? latin1("0") : text(value);
             return LongDouble.parse(text, 0, text.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw CommandError.notAFloat();
         }
     }

@@ -76,7 +76,7 @@ interface MemberRange {
             }
             try {
                 return Numbers.parseDouble(args.buffer(), args.offset(argIndex) + skip, length);
-            } catch (InvalidNumberException e) {
+            } catch (InvalidNumberException _) {
                 String text = Bytes.text(args.buffer(), args.offset(argIndex) + skip, length);
                 if (text.stripLeading().matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?")) {
                     return Double.parseDouble(text);

@@ -35,7 +35,7 @@ final class SortedSetAlgebra {
         AlgebraOptions options = AlgebraOptions.parse(call, name(call), 1, SetOperation.INTERSECTION, false, true);
         long limit = options.limit == 0 ? Long.MAX_VALUE : options.limit;
         long[] count = {0};
-        intersect(options, (member, score) -> ++count[0] < limit);
+        intersect(options, (_, _) -> ++count[0] < limit);
         return call.reply().integer(count[0]);
     }
 

@@ -542,7 +542,7 @@ final class AofWriter implements ConfigListener {
     private void undoPartialWrite(Disk.Appender to) {
         try {
             truncate(to);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             int part = (int) Math.max(0, Math.min(buffer.length(), to.lengthBytes() - writtenBytes));
             writtenBytes += part;
             buffer.drop(part);

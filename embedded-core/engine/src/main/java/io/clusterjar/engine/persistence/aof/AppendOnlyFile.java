@@ -231,7 +231,7 @@ public final class AppendOnlyFile
         AofFiles found = new AofFiles(disk, config);
         try {
             found.readManifest();
-        } catch (CorruptAofException e) {
+        } catch (CorruptAofException _) {
             return "";
         }
         return found.manifest().increments().isEmpty()
@@ -452,7 +452,7 @@ public final class AppendOnlyFile
         AofFiles found = new AofFiles(disk, config);
         try {
             found.readManifestAndUpgrade();
-            try (AofLoader loader = new AofLoader(env, memory, dataset, inProcessCalls, found, null, line -> {})) {
+            try (AofLoader loader = new AofLoader(env, memory, dataset, inProcessCalls, found, null, _ -> {})) {
                 loader.load(Long.MAX_VALUE);
                 return loader.foundAny();
             }

@@ -101,7 +101,7 @@ public final class BlobValueStore implements OffHeapStore {
                 return true;
             });
         } else {
-            RdbOutput out = new RdbOutput(sink, false, bytes -> false);
+            RdbOutput out = new RdbOutput(sink, false, _ -> false);
             out.value(value, dialect);
             out.flush();
         }
@@ -115,7 +115,7 @@ public final class BlobValueStore implements OffHeapStore {
             return StringValue.text(first, 1, first.length - 1);
         }
         try (ByteSource source = single ? ByteSource.of(first) : chunks.open(first)) {
-            RdbInput in = new RdbInput(source, bytes -> {});
+            RdbInput in = new RdbInput(source, _ -> {});
             in.dialect(dialect);
             in.moduleTypes(moduleTypes);
             int type = in.raw();

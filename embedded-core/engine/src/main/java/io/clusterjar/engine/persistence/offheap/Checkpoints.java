@@ -146,7 +146,7 @@ public final class Checkpoints {
                 CheckpointDialect.check(header.auxiliary(), env.config().profile(), path);
                 CheckpointModules.check(header.auxiliary(), ModuleTypes.of(env.config()), path);
             }
-        } catch (CorruptCheckpointException e) {
+        } catch (CorruptCheckpointException _) {
             // loading reports the damage and falls back to the AOF
         }
     }
@@ -370,7 +370,7 @@ public final class Checkpoints {
         savedDuringCheckpoint = true;
         try {
             Disk.Appender marker = disk.create(SAVE_MARKER);
-            marker.syncAsync(failure -> marker.close());
+            marker.syncAsync(_ -> marker.close());
         } catch (UncheckedIOException e) {
             env.log()
                     .warning(

@@ -139,7 +139,7 @@ final class ChunkedBlobs implements RdbSink {
 
     /** Returns a reader of the data behind an index. */
     ByteSource open(byte[] index) {
-        LongArrayList ids = dataChunkIds(index, part -> {});
+        LongArrayList ids = dataChunkIds(index, _ -> {});
         return new ByteSource() {
             private int next;
             private byte[] current = Bytes.EMPTY;

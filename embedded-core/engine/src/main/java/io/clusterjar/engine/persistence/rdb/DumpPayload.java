@@ -28,7 +28,7 @@ public final class DumpPayload {
 
     /** Encodes a value with compression and no memory limit. */
     public static byte[] encode(RdbDialect dialect, Value value) {
-        return encode(dialect, value, true, bytes -> true);
+        return encode(dialect, value, true, _ -> true);
     }
 
     /**
@@ -103,7 +103,7 @@ public final class DumpPayload {
     /** Decodes a verified payload in the dialect of its footer, without a memory limit. */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits) {
         int version = payload.length < FOOTER_BYTES ? 0 : version(payload);
-        return decode(RdbDialect.ofVersion(version), ModuleTypes.NONE, payload, limits, bytes -> {});
+        return decode(RdbDialect.ofVersion(version), ModuleTypes.NONE, payload, limits, _ -> {});
     }
 
     /**

@@ -11,7 +11,7 @@ import io.clusterjar.engine.store.Value;
  * thread-safe.
  */
 public final class DumpWriter {
-    private final RdbOutput out = new RdbOutput(null, true, bytes -> true);
+    private final RdbOutput out = new RdbOutput(null, true, _ -> true);
     private final ServerProfile profile;
 
     public DumpWriter(ServerProfile profile) {

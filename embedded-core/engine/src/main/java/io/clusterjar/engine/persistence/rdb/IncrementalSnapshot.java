@@ -96,7 +96,7 @@ public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
             writer.entry(entry);
         } catch (UncheckedIOException e) {
             failure = e;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             failure = ChunkedBuffer.outOfMemory();
         }
     }

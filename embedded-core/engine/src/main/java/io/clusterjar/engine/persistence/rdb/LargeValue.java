@@ -73,7 +73,7 @@ public final class LargeValue {
     /** Returns the interceptor that {@link #divert} installs. */
     public static Predicate<UnreadEntry> diverter(
             Supplier<ByteSource> file, ByteSource second, BiConsumer<UnreadEntry, LargeValue> handler) {
-        RdbInput ahead = new RdbInput(second, bytes -> {});
+        RdbInput ahead = new RdbInput(second, _ -> {});
         return entry -> {
             RdbInput in = entry.in();
             ahead.dialect(in.dialect());
@@ -92,12 +92,12 @@ public final class LargeValue {
     /** Writes a value to an empty spool on that disk, which must stay open while the result is used. */
     public static LargeValue spool(Value value, RdbCompatibility node, RdbSpool spool, Disk disk) {
         RdbDialect dialect = node.profile().rdbDialect();
-        RdbOutput out = new RdbOutput(
-                new BackupSpace(spool, disk::volume, RdbSpool.MAX_IN_MEMORY_BYTES), false, bytes -> false);
+        RdbOutput out =
+                new RdbOutput(new BackupSpace(spool, disk::volume, RdbSpool.MAX_IN_MEMORY_BYTES), false, _ -> false);
         out.value(value, dialect);
         out.flush();
         try (ByteSource source = spool.open()) {
-            RdbInput in = new RdbInput(source, bytes -> {});
+            RdbInput in = new RdbInput(source, _ -> {});
             in.dialect(dialect);
             in.moduleTypes(node.moduleTypes());
             return new LargeValue(spool::open, in, in.raw());
@@ -137,7 +137,7 @@ public final class LargeValue {
 
     @Nullable
     Value decode(byte[] payload, EncodingLimits limits) {
-        return DumpPayload.decode(dialect, moduleTypes, payload, limits, bytes -> {});
+        return DumpPayload.decode(dialect, moduleTypes, payload, limits, _ -> {});
     }
 
     ByteSource openFile() {

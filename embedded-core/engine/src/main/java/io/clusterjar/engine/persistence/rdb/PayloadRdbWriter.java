@@ -12,7 +12,7 @@ public final class PayloadRdbWriter {
 
     /** Writes the header, and the libraries of a {@code FUNCTION DUMP} payload, whose footer has the version. */
     public PayloadRdbWriter(RdbSink sink, byte[] functions) {
-        out = new RdbOutput(sink, false, bytes -> true);
+        out = new RdbOutput(sink, false, _ -> true);
         int length = functions.length - DumpPayload.FOOTER_BYTES;
         int version = Bytes.shortLe(functions, length);
         byte[] magic = Bytes.latin1(

@@ -46,7 +46,7 @@ public record RdbInfo(
             return id == null || id.length() != ID_LENGTH || offset < 0 || offset > MAX_OFFSET_BYTES || db < 0
                     ? null
                     : new RdbInfo(fields.getOrDefault(REDIS_VERSION, ""), 0, 0, db, id, offset, false);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return null;
         }
     }

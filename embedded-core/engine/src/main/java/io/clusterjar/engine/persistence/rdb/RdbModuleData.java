@@ -61,14 +61,14 @@ public final class RdbModuleData implements ModuleInput {
 
     /** Encodes auxiliary data as in an RDB, for a checkpoint. */
     public static byte[] encodeAuxiliary(ModuleValue value) {
-        RdbOutput out = new RdbOutput(null, false, bytes -> true);
+        RdbOutput out = new RdbOutput(null, false, _ -> true);
         writeAuxiliary(value, out);
         return out.toBytes();
     }
 
     /** Decodes the result of {@link #encodeAuxiliary}. */
     public static ModuleValue decodeAuxiliary(byte[] encoded, ModuleTypes types) {
-        RdbInput in = new RdbInput(encoded, encoded.length, bytes -> {});
+        RdbInput in = new RdbInput(encoded, encoded.length, _ -> {});
         long id = readAuxiliaryHeader(in);
         ModuleType type = types.find(ModuleType.nameOf(id));
         if (type == null) {

@@ -57,7 +57,7 @@ public final class RdbReader {
 
     /** Creates a reader without a memory limit. It does not close the source. */
     public RdbReader(ByteSource source, RdbVisitor visitor, EncodingLimits limits) {
-        this(new RdbInput(source, bytes -> {}), visitor, limits);
+        this(new RdbInput(source, _ -> {}), visitor, limits);
     }
 
     /**
@@ -97,7 +97,7 @@ public final class RdbReader {
 
     /** Reads an in-memory file and returns the length of its RDB part, which AOF commands may follow. */
     public static int readAll(byte[] file, RdbVisitor visitor, EncodingLimits limits) {
-        return (int) new RdbReader(new RdbInput(file, file.length, bytes -> {}), visitor, limits).read();
+        return (int) new RdbReader(new RdbInput(file, file.length, _ -> {}), visitor, limits).read();
     }
 
     /**
@@ -166,7 +166,7 @@ public final class RdbReader {
             if (in.raw() == RdbFormat.OPCODE_AUX) {
                 noteWriter(in.string(), in.string());
             }
-        } catch (CorruptRdbException e) {
+        } catch (CorruptRdbException _) {
             writerField = null; // the version is the error to report
         }
     }
@@ -185,7 +185,7 @@ public final class RdbReader {
                 type,
                 writer(),
                 visitor.compatibility().profile(),
-                isAdvisable == null ? any -> true : isAdvisable));
+                isAdvisable == null ? _ -> true : isAdvisable));
     }
 
     private @Nullable String writer() {

@@ -18,7 +18,7 @@ final class SkippedRecords {
         tallies.merge(
                 fits ? kind : "other data",
                 new Tally(offset, 1),
-                (first, next) -> new Tally(first.firstOffset(), first.count() + 1));
+                (first, _) -> new Tally(first.firstOffset(), first.count() + 1));
     }
 
     void report(Consumer<String> warnings) {

@@ -51,7 +51,7 @@ final class IgnoredRdb {
                 ended = reader.read(1);
             }
             return first.found;
-        } catch (CorruptRdbException e) {
+        } catch (CorruptRdbException _) {
             return true; // such as the file of a later version; an attempt to restore it reports the cause
         }
     }

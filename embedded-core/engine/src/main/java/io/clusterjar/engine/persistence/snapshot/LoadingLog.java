@@ -53,7 +53,7 @@ public final class LoadingLog {
     private static long number(Map<String, String> fields, String name) {
         try {
             return Long.parseLong(fields.getOrDefault(name, "0"));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0; // only used for logging
         }
     }

@@ -264,7 +264,7 @@ public final class SnapshotLoader {
 
     private Predicate<UnreadEntry> verifier(Verification verification, ByteSource lookahead, RdbLoader target) {
         Predicate<UnreadEntry> skipsLarge = LargeValue.diverter(
-                verification.file(), lookahead, (entry, value) -> target.checkDatabase(entry.database()));
+                verification.file(), lookahead, (entry, _) -> target.checkDatabase(entry.database()));
         return entry -> {
             verification.onKey().accept(entry);
             if (verification.decodesValues()) {
@@ -303,7 +303,7 @@ public final class SnapshotLoader {
             failure = String.valueOf(e.getMessage());
         } catch (UncheckedIOException e) {
             failure = mode == Mode.VERIFY ? null : String.valueOf(e.getMessage());
-        } catch (OutOfMemoryError e) { // recoverable: the loaded keys that fill the heap are released next
+        } catch (OutOfMemoryError _) { // recoverable: the loaded keys that fill the heap are released next
             failure = mode == Mode.VERIFY ? null : "the data does not fit in the JVM heap";
         }
         reader = null;
@@ -385,7 +385,7 @@ public final class SnapshotLoader {
     private void clear() {
         try {
             dataset.clear();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             env.memory().await();
             dataset.clear();
         }

@@ -58,7 +58,7 @@ final class ClusterPool extends ServerPool {
 
     @Override
     void load() {
-        queryAll(server -> {});
+        queryAll(_ -> {});
     }
 
     private void queryAll(Consumer<PoolServer> onRefused) {

@@ -116,8 +116,8 @@ final class GroupedPool extends ServerPool {
             // Its reply follows those of the other queries.
             query(
                     sentinel,
-                    reply -> loading.onSourceDone(groups.stream().allMatch(group -> group.master() != null)),
-                    reason -> loading.onSourceDone(false),
+                    _ -> loading.onSourceDone(groups.stream().allMatch(group -> group.master() != null)),
+                    _ -> loading.onSourceDone(false),
                     "ping");
         }
     }

@@ -41,10 +41,10 @@ final class PoolConnection implements Upstream.Owner {
             link.stream().keepAlive(pool.config.servers.keepAliveSeconds);
         }
         if (!server.password.isEmpty()) {
-            sendOwn(reply -> {}, "auth", server.password);
+            sendOwn(_ -> {}, "auth", server.password);
         }
         if (pool.isCluster()) {
-            sendOwn(reply -> {}, "readonly");
+            sendOwn(_ -> {}, "readonly");
         }
         if (database != 0) {
             sendOwn(this::onSelected, "select", Integer.toString(database));
@@ -54,7 +54,7 @@ final class PoolConnection implements Upstream.Owner {
 
     /** Marks the server as alive if it replies, even with an error. Clients then get its errors. */
     void ping() {
-        sendOwn(reply -> server.markAlive(), "ping");
+        sendOwn(_ -> server.markAlive(), "ping");
     }
 
     /** Prevents requests from running in another database. After {@code NOAUTH}, the server refuses them too. */

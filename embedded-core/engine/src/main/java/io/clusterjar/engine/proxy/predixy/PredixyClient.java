@@ -89,7 +89,7 @@ final class PredixyClient implements StreamHandler {
             if (parser.isOutOfMemory()) {
                 closeNow();
             }
-        } catch (RespProtocolException e) {
+        } catch (RespProtocolException _) {
             closeNow();
         }
     }

@@ -28,7 +28,7 @@ public final class PredixyConfig {
             "LogWarnSample", "1",
             "LogErrorSample", "1");
 
-    private static final Includes NO_INCLUDES = (including, name) -> {
+    private static final Includes NO_INCLUDES = (_, name) -> {
         throw new IllegalArgumentException("Include=" + name + " is supported only in a configuration file");
     };
 

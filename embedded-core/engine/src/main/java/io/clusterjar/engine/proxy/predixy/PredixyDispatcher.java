@@ -184,7 +184,7 @@ final class PredixyDispatcher {
     private @Nullable PoolServer serverAt(String address) {
         try {
             return pool.find(PredixyConfig.address(null, address));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }

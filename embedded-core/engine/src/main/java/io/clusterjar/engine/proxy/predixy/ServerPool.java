@@ -149,7 +149,7 @@ abstract class ServerPool {
 
     /** Sends a topology query. Failures are ignored, because the next refresh retries. */
     final void query(@Nullable PoolServer server, Consumer<RespValue> callback, String... args) {
-        query(server, callback, reason -> {}, args);
+        query(server, callback, _ -> {}, args);
     }
 
     /** Sends a topology query. {@code onFailure} is called if the connection closes before the reply. */

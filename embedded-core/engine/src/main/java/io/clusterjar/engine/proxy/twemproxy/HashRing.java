@@ -24,7 +24,7 @@ interface HashRing {
 
     /** Selects a random server for each request and ignores weights. */
     static HashRing random(List<RingEntry> members, RandomSource random) {
-        return hash -> members.get(random.nextInt(members.size())).index();
+        return _ -> members.get(random.nextInt(members.size())).index();
     }
 
     /** Selects by hash modulo the total weight. */

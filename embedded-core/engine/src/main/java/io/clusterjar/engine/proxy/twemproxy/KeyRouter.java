@@ -16,7 +16,7 @@ final class KeyRouter {
     KeyRouter(PoolConfig config, RandomSource random) {
         this.config = config;
         this.random = random;
-        rebuild(index -> true);
+        rebuild(_ -> true);
     }
 
     /** Rebuilds the ring from the servers that match the predicate. */

@@ -149,7 +149,7 @@ final class SplitRequest {
                     values[keys[i]] = found[i];
                 }
                 return true;
-            } catch (RespProtocolException e) {
+            } catch (RespProtocolException _) {
                 return false;
             }
         }

@@ -59,7 +59,7 @@ final class TwemproxyClient implements StreamHandler {
             if (parser.isOutOfMemory()) {
                 throw new RespProtocolException("out of memory reading a request");
             }
-        } catch (RespProtocolException e) {
+        } catch (RespProtocolException _) {
             pool.clientErrors++;
             closeNow();
         }

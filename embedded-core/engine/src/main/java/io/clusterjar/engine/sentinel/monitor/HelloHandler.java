@@ -66,7 +66,7 @@ final class HelloHandler {
         KnownSentinel sentinel;
         try {
             sentinel = registry.addSentinel(master, hello.id(), hello.host(), hello.port());
-        } catch (InvalidInstanceException e) {
+        } catch (InvalidInstanceException _) {
             return null; // invalid or unresolvable address
         }
         if (moved) {
@@ -125,7 +125,7 @@ final class HelloHandler {
                         + " " + hello.masterPort());
         try {
             registry.switchTo(master, hello.masterHost(), hello.masterPort());
-        } catch (InvalidInstanceException e) {
+        } catch (InvalidInstanceException _) {
             return; // unresolvable: keep monitoring the old address
         }
         callReconfigScript(state, scripts, master, "observer", previous, master.address);

@@ -94,7 +94,7 @@ final class InstanceRegistry {
     private @Nullable InstanceAddress tryResolve(String hostname, int port, boolean allowUnresolved) {
         try {
             return state.resolveAddress(hostname, port, allowUnresolved);
-        } catch (InvalidInstanceException e) {
+        } catch (InvalidInstanceException _) {
             return null;
         }
     }

@@ -104,10 +104,10 @@ final class LinkManager {
     private static void sendIgnoringReply(InstanceLink link, SentinelConnection connection, String... args) {
         if (connection == link.pubSub) {
             link.pendingHandshakes++;
-            connection.send(reply -> link.pendingHandshakes--, args);
+            connection.send(_ -> link.pendingHandshakes--, args);
         } else {
             link.pendingCommands++;
-            connection.send(reply -> link.pendingCommands--, args);
+            connection.send(_ -> link.pendingCommands--, args);
         }
     }
 
@@ -191,7 +191,7 @@ final class LinkManager {
                     master.rebooted = false;
                 }
             } else if (text.startsWith("BUSY") && instance.subjectivelyDown && !instance.scriptKillSent) {
-                link.send(instance, ignored -> {}, instance.master().renamed("SCRIPT"), "KILL");
+                link.send(instance, _ -> {}, instance.master().renamed("SCRIPT"), "KILL");
                 instance.scriptKillSent = true;
             }
         }
@@ -261,12 +261,12 @@ final class LinkManager {
     private void sendReplicaOf(MonitoredServer instance, String host, String port) {
         MonitoredMaster group = instance.master();
         InstanceLink link = instance.link;
-        link.send(instance, ignored -> {}, group.renamed("MULTI"));
-        link.send(instance, ignored -> {}, group.renamed("SLAVEOF"), host, port);
-        link.send(instance, ignored -> {}, group.renamed("CONFIG"), "REWRITE");
-        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
-        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
-        link.send(instance, ignored -> {}, group.renamed("EXEC"));
+        link.send(instance, _ -> {}, group.renamed("MULTI"));
+        link.send(instance, _ -> {}, group.renamed("SLAVEOF"), host, port);
+        link.send(instance, _ -> {}, group.renamed("CONFIG"), "REWRITE");
+        link.send(instance, _ -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
+        link.send(instance, _ -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
+        link.send(instance, _ -> {}, group.renamed("EXEC"));
     }
 
     /** Makes a live master pause its writes and swap roles with {@code replica} once that has caught up. */
@@ -275,21 +275,21 @@ final class LinkManager {
         String timeout = Long.toString(timeoutMs);
         String host = state.announcedHost(replica.address);
         String port = Integer.toString(replica.address.port());
-        link.send(master, ignored -> {}, master.renamed("MULTI"));
-        link.send(master, ignored -> {}, master.renamed("CLIENT"), "PAUSE", timeout, "WRITE");
-        link.send(master, ignored -> {}, master.renamed("FAILOVER"), "TO", host, port, "TIMEOUT", timeout);
-        link.send(master, ignored -> {}, master.renamed("EXEC"));
+        link.send(master, _ -> {}, master.renamed("MULTI"));
+        link.send(master, _ -> {}, master.renamed("CLIENT"), "PAUSE", timeout, "WRITE");
+        link.send(master, _ -> {}, master.renamed("FAILOVER"), "TO", host, port, "TIMEOUT", timeout);
+        link.send(master, _ -> {}, master.renamed("EXEC"));
     }
 
     /** Saves the new role of one side of a handover, disconnects its clients and ends the pause. */
     void finishHandover(MonitoredServer instance) {
         MonitoredMaster group = instance.master();
         InstanceLink link = instance.link;
-        link.send(instance, ignored -> {}, group.renamed("MULTI"));
-        link.send(instance, ignored -> {}, group.renamed("CONFIG"), "REWRITE");
-        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
-        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
-        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "UNPAUSE");
-        link.send(instance, ignored -> {}, group.renamed("EXEC"));
+        link.send(instance, _ -> {}, group.renamed("MULTI"));
+        link.send(instance, _ -> {}, group.renamed("CONFIG"), "REWRITE");
+        link.send(instance, _ -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
+        link.send(instance, _ -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
+        link.send(instance, _ -> {}, group.renamed("CLIENT"), "UNPAUSE");
+        link.send(instance, _ -> {}, group.renamed("EXEC"));
     }
 }

@@ -95,7 +95,7 @@ public final class Transfers implements CommandCheck {
         TransferRequest request;
         try {
             request = TransferRequest.valueOf(call.args().text(2));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw CommandError.syntax();
         }
         requireAllRights(call);

@@ -55,7 +55,7 @@ final class PollLink implements RespLink.Owner {
         String password = config.text(ConfigKey.MASTERAUTH);
         String user = config.text(ConfigKey.MASTERUSER);
         if (!password.isEmpty()) { // if authentication is required and fails, so does the next request
-            send(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password), reply -> {});
+            send(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password), _ -> {});
         }
         send(List.of("CLUSTER", "MYID"), reply -> {
             if (reply instanceof RespValue.Bulk actual && !actual.text().startsWith(id)) {

@@ -71,7 +71,7 @@ public final class ReplicaHandshake implements ReplicationGuard.Replica {
                         request.id(), request.promise(), CopyPosition.format(request.position())));
             }
             return Step.refuse("Keeping my data: " + ((Answer.Refusal) answer).describe());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Step.refuse("Unexpected reply of the master: " + reply);
         } catch (UncheckedIOException e) {
             return Step.refuse("Cannot store the term of the master: " + e.getMessage());
@@ -87,7 +87,7 @@ public final class ReplicaHandshake implements ReplicationGuard.Replica {
             }
             rules.onAccepted(position);
             return Step.SYNCHRONISE;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Step.refuse("Unexpected reply of the master: " + reply);
         }
     }

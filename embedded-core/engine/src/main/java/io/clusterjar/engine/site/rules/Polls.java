@@ -42,7 +42,7 @@ final class Polls {
         retain(ids);
         int timeoutTicks = ports.nodeTimeoutTicks();
         for (String id : ids) {
-            Peer peer = peers.computeIfAbsent(id, unknown -> new Peer());
+            Peer peer = peers.computeIfAbsent(id, _ -> new Peer());
             if (peer.owesResult && ++peer.silentTicks >= timeoutTicks) {
                 peer.result = NoReport.UNREACHABLE;
             }

@@ -112,7 +112,7 @@ final class SlotStreams implements KeyListener {
             byte[] chunk = source.read();
             more = chunk.length > 0;
             return call.reply().bulk(chunk);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             throw CommandError.outOfMemory();
         } finally {
             if (!more) {

@@ -82,7 +82,7 @@ public record SlotWeight(long heapBytes, long dataBytes, int slot, long slotByte
 
     private static long encodedSizeOf(Value value, RdbDialect dialect) {
         LongSummaryStatistics pieces = new LongSummaryStatistics();
-        RdbOutput out = new RdbOutput((bytes, offset, length) -> pieces.accept(length), false, bytes -> false);
+        RdbOutput out = new RdbOutput((_, _, length) -> pieces.accept(length), false, _ -> false);
         out.value(value, dialect);
         out.flush();
         return pieces.getSum();

@@ -68,7 +68,7 @@ public final class FilterParameters {
         double rate;
         try {
             rate = Numbers.parseDouble(bytes, 0, bytes.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw invalid(BF_ERROR_RATE.name());
         }
         if (!isErrorRate(rate)) {

@@ -43,7 +43,7 @@ final class Requests {
         Args args = requireArgument(call, index);
         try {
             return Numbers.parseDouble(args.buffer(), args.offset(index), args.length(index));
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw new CommandError(error);
         }
     }

@@ -62,7 +62,7 @@ final class RegexParser {
             require(parser.at == text.length());
             return tree;
         } catch (InvalidPatternException invalid) {
-            return new Regex.Characters(c -> false, 1);
+            return new Regex.Characters(_ -> false, 1);
         }
     }
 

@@ -23,7 +23,7 @@ public final class Work {
 
     /** Creates a budget without a memory limit. */
     public Work() {
-        hasMemoryFor = bytes -> true;
+        hasMemoryFor = _ -> true;
     }
 
     /** Creates a budget that also limits memory, except for a command from the master or the AOF. */

@@ -2,7 +2,7 @@ package io.clusterjar.json.value;
 
 /** Encodes a value as {@link Cbor}, with the shortest exact form of each number. */
 public final class CborWriter {
-    private final ByteOutput out = new ByteOutput(Integer.MAX_VALUE - 8, bytes -> true);
+    private final ByteOutput out = new ByteOutput(Integer.MAX_VALUE - 8, _ -> true);
 
     private CborWriter() {}
 

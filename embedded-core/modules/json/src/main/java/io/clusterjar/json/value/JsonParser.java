@@ -28,7 +28,7 @@ public final class JsonParser {
     }
 
     public static JsonValue parse(byte[] text) {
-        return parse(text, null, bytes -> true);
+        return parse(text, null, _ -> true);
     }
 
     /**

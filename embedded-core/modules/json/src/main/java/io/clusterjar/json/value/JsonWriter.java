@@ -35,7 +35,7 @@ public final class JsonWriter {
     }
 
     private static JsonWriter compact() {
-        return new JsonWriter(Layout.COMPACT, MAX_TEXT_BYTES, bytes -> true);
+        return new JsonWriter(Layout.COMPACT, MAX_TEXT_BYTES, _ -> true);
     }
 
     public byte[] toBytes() {

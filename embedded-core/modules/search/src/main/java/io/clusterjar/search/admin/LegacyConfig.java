@@ -128,7 +128,7 @@ final class LegacyConfig {
         }
         try {
             call.config().modules().set(parameter.definition().name(), toValue(parameter, args.text(3)));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw refusal(parameter, args.text(3));
         }
         return call.reply().status(args.count() > 4 ? "EXCESSARGS" : "OK");

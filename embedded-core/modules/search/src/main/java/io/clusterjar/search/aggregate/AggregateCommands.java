@@ -46,7 +46,7 @@ public final class AggregateCommands implements CommandGroup {
         return switch ((Command) definition) {
             case FT_AGGREGATE -> {
                 AggregateRequest request = parse(call);
-                yield finish(call, request, List.of(shardUntilTimeout(call, request, key -> true)));
+                yield finish(call, request, List.of(shardUntilTimeout(call, request, _ -> true)));
             }
             case FT_CURSOR -> cursor(call);
         };

@@ -33,7 +33,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
             case "SUM", "MIN", "MAX", "AVG", "STDDEV" -> {
                 String input = input(kind, rest);
                 Accumulator.Statistic statistic = Accumulator.Statistic.valueOf(kind);
-                yield new Reducer(name, List.of(input), work -> new Accumulator.Statistics(input, statistic));
+                yield new Reducer(name, List.of(input), _ -> new Accumulator.Statistics(input, statistic));
             }
             case "COUNT_DISTINCT", "COUNT_DISTINCTISH" -> {
                 String input = input(kind, rest);
@@ -76,7 +76,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
         if (args.hasNext()) {
             throw new SearchError(ErrorCode.ATTR_BAD, "Count accepts 0 values only");
         }
-        return new Reducer(name, List.of(), work -> new Accumulator.Count());
+        return new Reducer(name, List.of(), _ -> new Accumulator.Count());
     }
 
     private static Reducer quantile(String name, String input, Arguments args) {
@@ -95,12 +95,12 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
     private static Reducer firstValue(String name, String input, Arguments args) {
         if (!args.accept("BY")) {
             requireEnd("FIRST_VALUE", args);
-            return new Reducer(name, List.of(input), work -> new Accumulator.First(input));
+            return new Reducer(name, List.of(input), _ -> new Accumulator.First(input));
         }
         String key = input("FIRST_VALUE", args);
         boolean descending = !args.accept("ASC") && args.accept("DESC");
         requireEnd("FIRST_VALUE", args);
-        return new Reducer(name, List.of(input, key), work -> new Accumulator.FirstBy(input, key, descending));
+        return new Reducer(name, List.of(input, key), _ -> new Accumulator.FirstBy(input, key, descending));
     }
 
     private static Reducer sample(String name, String input, Arguments args) {

@@ -103,7 +103,7 @@ public final class ClusterCommands implements CommandGroup {
         }
         byte[] ownReply = Arrays.copyOfRange(out.buffer(), start, out.length());
         out.truncate(start);
-        return shards.broadcast(call, (resumed, replies) -> {
+        return shards.broadcast(call, (resumed, _) -> {
             resumed.reply().out().raw(ownReply, 0, ownReply.length);
             return resumed.reply().done();
         });

@@ -64,6 +64,6 @@ record ShardedLookup(CommandGroup group, CommandDefinition definition, Indexes i
 
     private static List<String> texts(RespValue reply) {
         StepReader in = new StepReader(reply);
-        return StepReader.elements(reply).stream().map(element -> in.text()).toList();
+        return StepReader.elements(reply).stream().map(_ -> in.text()).toList();
     }
 }

@@ -67,7 +67,7 @@ record ShardedSpellCheck(WordCommands commands, Indexes indexes) implements Shar
                     continue;
                 }
                 votes.merge(misspelling.word(), 1, Integer::sum);
-                SortedMap<String, Double> counts = scores.computeIfAbsent(misspelling.word(), word -> new TreeMap<>());
+                SortedMap<String, Double> counts = scores.computeIfAbsent(misspelling.word(), _ -> new TreeMap<>());
                 for (Correction correction : misspelling.corrections()) {
                     counts.merge(correction.word(), Math.rint(correction.score() * shard.documents()), Double::sum);
                 }
@@ -77,7 +77,7 @@ record ShardedSpellCheck(WordCommands commands, Indexes indexes) implements Shar
         for (Misspelling candidate : shards.get(0).misspellings()) {
             if (votes.getOrDefault(candidate.word(), 0) == shards.size()) {
                 SortedMap<String, Double> shares = new TreeMap<>(scores.get(candidate.word()));
-                shares.replaceAll((correction, count) -> count / documents);
+                shares.replaceAll((_, count) -> count / documents);
                 merged.add(Misspelling.of(candidate.word(), shares));
             }
         }

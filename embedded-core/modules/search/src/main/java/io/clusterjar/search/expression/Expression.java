@@ -79,7 +79,7 @@ public final class Expression {
      * @throws ExpressionException if a property is absent, a value has the wrong type or a limit is exceeded
      */
     public Datum evaluate(Scope scope) {
-        return evaluate(scope, steps -> {});
+        return evaluate(scope, _ -> {});
     }
 
     /** Evaluates the expression as part of a larger request, and reports the steps to that request's budget. */

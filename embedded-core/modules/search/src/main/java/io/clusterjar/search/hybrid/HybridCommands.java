@@ -81,7 +81,7 @@ public final class HybridCommands implements CommandGroup {
     public CallOutcome run(CommandDefinition definition, Call call) {
         Stopwatch stopwatch = stopwatch();
         HybridRequest request = parse(call, call.args());
-        return finish(call, request, List.of(shard(call, request, key -> true)), stopwatch);
+        return finish(call, request, List.of(shard(call, request, _ -> true)), stopwatch);
     }
 
     /** Starts to measure the execution time of a request. */
@@ -112,7 +112,7 @@ public final class HybridCommands implements CommandGroup {
         text.hits().forEach(hit -> keys.add(hit.key()));
         vector.hits().forEach(hit -> keys.add(hit.key()));
         return new ShardRankings(
-                text, vector, aggregations.shardUntilTimeout(call, aggregation(request, keys), key -> true));
+                text, vector, aggregations.shardUntilTimeout(call, aggregation(request, keys), _ -> true));
     }
 
     /** Replies with the fused rankings of all shards, or with a cursor over each ranking. */

@@ -13,7 +13,7 @@ public final class Dictionaries {
     /** Returns true if the word is new. */
     public boolean add(String name, String word) {
         return !word.isEmpty()
-                && wordsByName.computeIfAbsent(name, key -> new TreeSet<>()).add(word);
+                && wordsByName.computeIfAbsent(name, _ -> new TreeSet<>()).add(word);
     }
 
     /** Returns true if the word existed. */

@@ -93,7 +93,7 @@ record DocumentReader(Index index) {
         try {
             return filter == null
                     || filter.evaluate(name -> property(key, source, name)).isTrue();
-        } catch (ExpressionException e) {
+        } catch (ExpressionException _) {
             return true; // As in Redis, a filter that cannot be evaluated rejects nothing.
         }
     }

@@ -152,7 +152,7 @@ final class Indexer {
             index.touch(nowMs);
             try {
                 runTask(db, nowMs);
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 abandon(nowMs); // A key may be neither indexed nor recorded as missing.
             }
         }
@@ -203,7 +203,7 @@ final class Indexer {
         spentSteps += Backlog.KEYS_PER_PAGE;
         try {
             backlog.listPage(db, index);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             listingLacksMemory = true;
         }
     }
@@ -284,7 +284,7 @@ final class Indexer {
         try {
             remove(key);
             add(db, key, nowMs);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             remove(key);
             postponed.add(key);
             index.memory.releaseSince(reservedBytes);

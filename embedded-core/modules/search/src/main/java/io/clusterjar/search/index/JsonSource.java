@@ -30,7 +30,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
     public boolean has(Field field) {
         try {
             return !select(field).isEmpty();
-        } catch (DocumentLimitException e) {
+        } catch (DocumentLimitException _) {
             return true; // Reading the field reports it.
         }
     }
@@ -98,7 +98,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
         JsonPath path;
         try {
             path = JsonPath.compile(identifier);
-        } catch (CommandError e) {
+        } catch (CommandError _) {
             return null; // A name that is no path selects nothing.
         }
         List<JsonValue> selected = select(path);

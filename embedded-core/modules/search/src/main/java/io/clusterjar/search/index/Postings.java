@@ -29,7 +29,7 @@ public final class Postings<E> implements PostingList<E>, Iterable<E> {
 
     /** Returns the list of a key in a map, adding one if necessary. The list leaves the map when it becomes empty. */
     static <K, E> Postings<E> in(Map<K, Postings<E>> map, K key) {
-        return map.computeIfAbsent(key, unused -> new Postings<>(map, key));
+        return map.computeIfAbsent(key, _ -> new Postings<>(map, key));
     }
 
     @Override

@@ -38,7 +38,7 @@ final class Refresh {
                 .<Supplier<PostingList<?>>>map(
                         term -> () -> index.postings(term).reader())
                 .toList();
-        return new Refresh(index, lists, source -> true);
+        return new Refresh(index, lists, _ -> true);
     }
 
     /** Selects the documents that have one of the fields, or all if the absence of one is indexed. */

@@ -16,7 +16,7 @@ public final class Synonyms {
     /** Adds lower-case terms to a group. */
     public void add(String group, List<String> terms) {
         for (String term : terms) {
-            List<String> groups = groupsByTerm.computeIfAbsent(term, key -> new ArrayList<>());
+            List<String> groups = groupsByTerm.computeIfAbsent(term, _ -> new ArrayList<>());
             if (!groups.contains(group)) {
                 additions.add(term);
                 groups.add(group);

@@ -121,7 +121,7 @@ public final class TermPostings implements Iterable<Posting> {
                 int start = kept.append(id, postingBytes);
                 System.arraycopy(bytes, reader.postingAt, kept.bytes, start, postingBytes);
             }
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return; // The list is still correct, and the next removal tries again.
         }
         bytes = kept.bytes;

@@ -70,7 +70,7 @@ final class TextContent {
         length = 0;
         maxFrequency = 0;
         LongConsumer limited = work;
-        work = steps -> {}; // The budget has already counted these words.
+        work = _ -> {}; // The budget has already counted these words.
         added.forEach(entry -> addWords(entry.getKey(), entry.getValue()));
         work = limited;
     }
@@ -111,7 +111,7 @@ final class TextContent {
 
     private void count(String term, Field field, int weight) {
         work.accept(1);
-        Occurrences occurrences = terms.computeIfAbsent(term, unused -> new Occurrences());
+        Occurrences occurrences = terms.computeIfAbsent(term, _ -> new Occurrences());
         index.memory.reserve(occurrences.count == 0 ? IndexMemory.ENTRY_BYTES + term.length() : 2 * Integer.BYTES);
         occurrences.add(field, position, weight);
         maxFrequency = Math.max(maxFrequency, occurrences.frequency);

@@ -35,7 +35,7 @@ public record WaitingCommands(CommandGroup group, ModuleContext context) impleme
         int start = out.length();
         try {
             return group.run(definition, call);
-        } catch (IndexBusyException e) {
+        } catch (IndexBusyException _) {
             out.truncate(start);
             return context.postpone(call);
         }

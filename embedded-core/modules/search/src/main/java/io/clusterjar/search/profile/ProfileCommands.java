@@ -66,9 +66,9 @@ public final class ProfileCommands implements CommandGroup {
     public CallOutcome run(CommandDefinition definition, Call call) {
         Stopwatch stopwatch = stopwatch();
         return switch (kind(call)) {
-            case SEARCH -> finishSearch(call, List.of(search(call, key -> true)));
-            case AGGREGATE -> finishAggregation(call, List.of(aggregate(call, key -> true)));
-            case HYBRID -> finishHybrid(call, List.of(hybrid(call, key -> true)), stopwatch);
+            case SEARCH -> finishSearch(call, List.of(search(call, _ -> true)));
+            case AGGREGATE -> finishAggregation(call, List.of(aggregate(call, _ -> true)));
+            case HYBRID -> finishHybrid(call, List.of(hybrid(call, _ -> true)), stopwatch);
         };
     }
 

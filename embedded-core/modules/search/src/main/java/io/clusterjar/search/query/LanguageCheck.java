@@ -93,7 +93,7 @@ final class LanguageCheck {
                 ? !term.isExpansion() && isUncertain(term.text(), node.fields, isVerbatim)
                 : hasChineseDocuments
                         && seesAnyChineseWord(node)
-                        && hasRun(node.fields, 0, run -> true, LanguageCheck::isChinese);
+                        && hasRun(node.fields, 0, _ -> true, LanguageCheck::isChinese);
         if (isUncertain) {
             throw new CommandError(NO_SEGMENTER);
         }
@@ -108,7 +108,7 @@ final class LanguageCheck {
         }
         boolean isMixed = !String.join("", characters).equals(word);
         boolean isDivided = language == Language.CHINESE && !isVerbatim;
-        if (isDivided && (isMixed || hasRun(fields, word.length(), isPartOf(word), document -> true))) {
+        if (isDivided && (isMixed || hasRun(fields, word.length(), isPartOf(word), _ -> true))) {
             return true;
         }
         // Redis finds the parts of a divided word in any run. A whole word needs a run that contains all of it.

@@ -171,7 +171,7 @@ final class MatcherFactory {
 
     private Matcher all(double weight) {
         Hit hit = new Hit.All(weight);
-        return new PostingsMatcher<>(index.documents(), document -> hit, budget);
+        return new PostingsMatcher<>(index.documents(), _ -> hit, budget);
     }
 
     private static String typeOf(Clause values) {
@@ -197,7 +197,7 @@ final class MatcherFactory {
                     document -> index.hasShape(document, field, shape.relation(), other, budget) ? hit : null);
         }
         if (clause instanceof Clause.Missing missing) {
-            return new PostingsMatcher<>(index.missing(missing.field()), document -> hit, budget);
+            return new PostingsMatcher<>(index.missing(missing.field()), _ -> hit, budget);
         }
         return list(((Clause.Keys) clause).keys().stream().map(index::document).filter(Objects::nonNull), hit);
     }
@@ -213,7 +213,7 @@ final class MatcherFactory {
 
     private Matcher list(Stream<Document> documents, Hit hit) {
         return new ListMatcher(
-                documents.mapToInt(Document::id).sorted().distinct().toArray(), at -> hit, budget);
+                documents.mapToInt(Document::id).sorted().distinct().toArray(), _ -> hit, budget);
     }
 
     private RangeMatcher.Source source(Clause.Range range) {

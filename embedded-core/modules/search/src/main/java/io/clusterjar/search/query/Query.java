@@ -134,7 +134,7 @@ public final class Query {
                 });
             } else {
                 IntStream.Builder candidates = IntStream.builder();
-                forEachMatch(matcher, isVisible, (document, hit) -> candidates.add(document.id()));
+                forEachMatch(matcher, isVisible, (document, _) -> candidates.add(document.id()));
                 addNearest(vectors, knn, candidates.build().toArray(), scores, matches);
             }
         } catch (CommandError failure) {
@@ -159,7 +159,7 @@ public final class Query {
         StepBudget budget = Timeouts.budget(0);
         VectorClause knn = knn();
         Matcher matcher = knn != null && !knn.isHybrid()
-                ? new PostingsMatcher<>(index.documents(), document -> new Hit.Value(1, null, 0), budget)
+                ? new PostingsMatcher<>(index.documents(), _ -> new Hit.Value(1, null, 0), budget)
                 : new MatcherFactory(index, options, vectors, budget).create(knn == null ? root : filterOf(knn));
         return new Evidence(matcher, scoring, uncertainHits);
     }
@@ -174,7 +174,7 @@ public final class Query {
         // A matcher runs once. A second one supplies the hits of the few documents that remain.
         MatcherFactory factory = new MatcherFactory(index, options, vectors, options.budget());
         Matcher again = factory.create(filterOf(knn));
-        forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
+        forEachMatch(factory.neighbors(knn, nearest, 1), _ -> true, (document, distance) -> {
             Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
             scores.check(document, hit);
             matches.add(document, hit, distance);

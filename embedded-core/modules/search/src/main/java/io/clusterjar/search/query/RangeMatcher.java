@@ -54,7 +54,7 @@ final class RangeMatcher implements Matcher {
         if (listed == null) {
             int[] ids = source.lister().get().stream().mapToInt(Document::id).toArray();
             budget.spend((long) ids.length * WORK_PER_LISTED_DOCUMENT);
-            listed = lists.keepOrScan(new ListMatcher(ids, at -> hit, budget), Integer.BYTES, this::test);
+            listed = lists.keepOrScan(new ListMatcher(ids, _ -> hit, budget), Integer.BYTES, this::test);
         }
         return listed.nextCandidate(from);
     }

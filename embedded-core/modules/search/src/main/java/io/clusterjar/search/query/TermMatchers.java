@@ -88,7 +88,7 @@ final class TermMatchers {
         NavigableMap<String, Postings<Document>> dictionary = index.tags(field);
         List<Matcher> matchers = new ArrayList<>();
         List<String> tags = alternative.clause instanceof Pattern pattern
-                ? expand(dictionary, pattern, tag -> true)
+                ? expand(dictionary, pattern, _ -> true)
                 : List.of(textOf(alternative));
         for (String tag : tags) {
             requireEmptyValues(!tag.isEmpty() || field.has(FieldOption.INDEXEMPTY));
@@ -96,7 +96,7 @@ final class TermMatchers {
             Postings<Document> documents = dictionary.get(tag);
             if (documents != null) {
                 Hit hit = new Hit.Term(1, tag, true, 1, documents.size(), NO_POSITIONS);
-                matchers.add(new PostingsMatcher<>(documents, document -> hit, budget));
+                matchers.add(new PostingsMatcher<>(documents, _ -> hit, budget));
             }
         }
         return matchers;
@@ -124,7 +124,7 @@ final class TermMatchers {
             return List.of();
         }
         Predicate<String> fits = switch (pattern.form()) {
-            case PREFIX -> term -> true;
+            case PREFIX -> _ -> true;
             case SUFFIX -> term -> term.endsWith(text);
             case INFIX -> term -> term.contains(text);
             case WILDCARD -> new WildcardPattern(text)::matches;

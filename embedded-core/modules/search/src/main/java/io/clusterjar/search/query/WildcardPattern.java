@@ -53,7 +53,7 @@ final class WildcardPattern {
     }
 
     private int codeOf(int character) {
-        int code = codes.computeIfAbsent(character, unused -> FIRST_CODE + codes.size());
+        int code = codes.computeIfAbsent(character, _ -> FIRST_CODE + codes.size());
         if (code == OTHER) {
             throw new CommandError(
                     "Wildcard pattern has more than " + (OTHER - FIRST_CODE) + " different characters outside ASCII");

@@ -31,7 +31,7 @@ public final class SearchCommands implements CommandGroup {
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
         SearchRequest request = parse(call.args());
-        return finish(call, request, List.of(shard(call, request, key -> true)));
+        return finish(call, request, List.of(shard(call, request, _ -> true)));
     }
 
     /** Parses the arguments of {@code FT.SEARCH}, including the command name. */

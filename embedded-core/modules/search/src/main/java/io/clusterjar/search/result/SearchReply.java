@@ -133,7 +133,7 @@ final class SearchReply {
     }
 
     private int rank(String name) {
-        return fieldRanks.computeIfAbsent(name, first -> fieldRanks.size());
+        return fieldRanks.computeIfAbsent(name, _ -> fieldRanks.size());
     }
 
     /** Writes a key of the maps that only RESP3 has. */

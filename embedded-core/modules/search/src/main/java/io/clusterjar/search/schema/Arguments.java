@@ -96,7 +96,7 @@ public final class Arguments {
         byte[] bytes = Bytes.latin1(text);
         try {
             return Numbers.parseDouble(bytes, 0, bytes.length);
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             return Double.NaN;
         }
     }

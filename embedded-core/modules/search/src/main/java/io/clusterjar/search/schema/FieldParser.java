@@ -165,7 +165,7 @@ final class FieldParser {
     private JsonPath compile(String path, String name) {
         try {
             return JsonPath.compile(path);
-        } catch (CommandError e) {
+        } catch (CommandError _) {
             throw new SearchError(
                     ErrorCode.QUERY_BAD,
                     "Invalid JSONPath '" + path + "' in attribute '" + name + "' in index '" + schema.name() + "'");

@@ -197,7 +197,7 @@ public record VectorOptions(
             if (Numbers.parseDouble(Bytes.latin1(text), 0, text.length()) < 0) {
                 throw bad(subject, OUT_OF_BOUNDS);
             }
-        } catch (InvalidNumberException e) {
+        } catch (InvalidNumberException _) {
             throw bad(subject, NOT_A_NUMBER);
         }
     }

@@ -61,7 +61,7 @@ final class Applications {
                         | JedisException
                         | RedisException
                         | org.redisson.client.RedisException
-                        | DataAccessException e) {
+                        | DataAccessException _) {
                     run.reached("refused");
                 }
                 run.sleep(Duration.ofSeconds(1));

@@ -47,7 +47,7 @@ final class BillingScenario {
                     send("PUT", "/customers/" + i + "/address?to=Street");
                     send("GET", "/customers/" + i + "/label");
                     run.reached(Applications.SERVED);
-                } catch (IOException e) {
+                } catch (IOException _) {
                     run.reached("refused");
                 }
                 run.sleep(Duration.ofSeconds(1));

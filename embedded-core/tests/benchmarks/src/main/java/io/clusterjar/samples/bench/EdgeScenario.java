@@ -29,7 +29,7 @@ final class EdgeScenario {
         int port = Integer.parseInt(args[2]);
         if (args[0].equals("serve")) {
             try (EdgeRedis edge = builder.port(port).start()) {
-                EdgeProcess.serve(edge.port(), words -> UsedHeap.usedBytes());
+                EdgeProcess.serve(edge.port(), _ -> UsedHeap.usedBytes());
             }
         } else {
             try (EdgeRedis edge = builder.start()) {

@@ -113,7 +113,7 @@ final class InProcessScenario {
                     .getId();
             long addNs = slowestNs(loop, i -> client.set("key:" + i, "value"));
             long overwriteNs =
-                    slowestNs(loop, i -> client.set("key:" + random.nextInt(keys), "x".repeat(random.nextInt(64))));
+                    slowestNs(loop, _ -> client.set("key:" + random.nextInt(keys), "x".repeat(random.nextInt(64))));
             long deleteNs = slowestNs(loop, i -> client.del("key:" + i));
             report("Slowest command, in ms", Math.max(addNs, Math.max(overwriteNs, deleteNs)) / 1e6);
         }

@@ -102,7 +102,7 @@ final class LongScriptSection {
 
     private static void measure(Server server, byte[] request, int laterRuns, Map<String, Times> times)
             throws IOException {
-        Times own = times.computeIfAbsent(server.name(), name -> new Times(new Samples(), new Samples()));
+        Times own = times.computeIfAbsent(server.name(), _ -> new Times(new Samples(), new Samples()));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.setTcpNoDelay(true);

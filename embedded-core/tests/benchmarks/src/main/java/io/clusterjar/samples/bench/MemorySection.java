@@ -70,7 +70,7 @@ final class MemorySection {
 
     private double[] measure(Servers servers, Data data) throws IOException {
         List<Server> all = servers.all();
-        servers.load(new BulkLoad(1, i -> List.of("FLUSHALL", "SYNC")));
+        servers.load(new BulkLoad(1, _ -> List.of("FLUSHALL", "SYNC")));
         double[] bytes = new double[all.size()];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (double) all.get(i).usedBytes();

@@ -122,7 +122,7 @@ final class RedisProcesses implements AutoCloseable {
             byte[] reply = new byte[2048];
             int length = socket.getInputStream().read(reply);
             return new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII).contains(expected);
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             return false; // not yet listening
         }
     }
@@ -181,7 +181,7 @@ final class RedisProcesses implements AutoCloseable {
                 try (ServerSocket bus = new ServerSocket(probe.getLocalPort() + Address.BUS_PORT_OFFSET, 0, loopback)) {
                     return bus.getLocalPort() - Address.BUS_PORT_OFFSET;
                 }
-            } catch (java.net.BindException e) {
+            } catch (java.net.BindException _) {
                 Thread.onSpinWait(); // the bus port is in use; try another port
             }
         }

@@ -119,14 +119,14 @@ final class SearchScenario {
                 micros(
                         SELECTIVE_CALLS,
                         i -> search(MATCHES, "@price:[" + i % groups + " (" + (i % groups + MATCHES) + "]")));
-        report(figure("A word of most documents, scored", count), micros(BROAD_CALLS, i -> search(count / 2, "word1")));
+        report(figure("A word of most documents, scored", count), micros(BROAD_CALLS, _ -> search(count / 2, "word1")));
         report(
                 figure("All documents, sorted", count),
-                micros(BROAD_CALLS, i -> search(count, "*", "SORTBY", "price", "DESC")));
+                micros(BROAD_CALLS, _ -> search(count, "*", "SORTBY", "price", "DESC")));
         String[] aggregate = "FT.AGGREGATE docs * GROUPBY 1 @category REDUCE AVG 1 @price AS mean".split(" ", -1);
         report(
                 figure("`FT.AGGREGATE` of all documents by a tag", count),
-                micros(BROAD_CALLS, i -> requireMatches(CATEGORIES, client.execute(aggregate))));
+                micros(BROAD_CALLS, _ -> requireMatches(CATEGORIES, client.execute(aggregate))));
     }
 
     private void search(int minMatches, String... query) {
@@ -168,9 +168,9 @@ final class SearchScenario {
                 .map(SearchScenario::bytes)
                 .toArray(byte[][]::new);
         query[query.length - 1] = vector().array();
-        report("knn", micros(BROAD_CALLS, i -> requireMatches(MATCHES, client.executeBytes(query))) / 1000);
+        report("knn", micros(BROAD_CALLS, _ -> requireMatches(MATCHES, client.executeBytes(query))) / 1000);
         long[] sum = new long[1];
-        report("read", micros(BROAD_CALLS, i -> sum[0] += sum(arrays)) / 1000);
+        report("read", micros(BROAD_CALLS, _ -> sum[0] += sum(arrays)) / 1000);
         report("checksum", (double) sum[0]); // keeps the JIT compiler from removing the reads
     }
 

@@ -64,7 +64,7 @@ final class SiteScenario {
     private static void write(EdgeRedis edge, int realPort, int blocks)
             throws InterruptedException, ExecutionException {
         try (Jedis real = RedisProcesses.connect(realPort)) {
-            EdgeScenario.compare(CONFIRMED_WRITE, blocks, i -> edge.client().set(KEY, VALUE), i -> confirm(real));
+            EdgeScenario.compare(CONFIRMED_WRITE, blocks, _ -> edge.client().set(KEY, VALUE), _ -> confirm(real));
         }
     }
 

@@ -30,7 +30,7 @@ final class VirtualTimeScenario {
         History history = RegisterHistories.linearizable(keys, 1000);
         report(
                 "Checking " + Report.count(keys) + " register operations, in ms",
-                medianMs(rounds, round -> new RegisterChecker().check(history).orThrow()));
+                medianMs(rounds, _ -> new RegisterChecker().check(history).orThrow()));
     }
 
     private static void commands(int rounds) {
@@ -38,7 +38,7 @@ final class VirtualTimeScenario {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1);
                 LocalClient client = cluster.client()) {
-            double ms = medianMs(rounds, round -> {
+            double ms = medianMs(rounds, _ -> {
                 for (int i = 0; i < VIRTUAL_SECONDS * COMMANDS_PER_SECOND; i++) {
                     client.set("key" + i % 5000, "value" + i);
                     cluster.clock().advance(gap);

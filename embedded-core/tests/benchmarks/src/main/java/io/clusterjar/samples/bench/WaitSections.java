@@ -23,7 +23,7 @@ final class WaitSections {
         report.paragraph("""
                 Medians after a warm-up, for a 3+3 cluster. A failover is fast-forwarded through the 15 s node timeout,
                 and ends with the first write to the new master.""");
-        List<Outcome> outcomes = run("warm", build -> List.of());
+        List<Outcome> outcomes = run("warm", _ -> List.of());
         report.table(List.of(
                 header(),
                 times("Start", outcomes, "start"),
@@ -101,7 +101,7 @@ final class WaitSections {
         report.heading("Resharding");
         report.paragraph("The time of `addMaster()` and `rebalance()` on a 3+3 cluster with %s keys."
                 .formatted(Report.count(sizes.reshardedKeys())));
-        List<Outcome> outcomes = run("reshard", build -> List.of(sizes.reshardedKeys()));
+        List<Outcome> outcomes = run("reshard", _ -> List.of(sizes.reshardedKeys()));
         report.table(List.of(
                 header(),
                 times("First in a JVM", outcomes, "first"),
@@ -113,7 +113,7 @@ final class WaitSections {
         report.paragraph("""
                 One sweep in a new JVM: %d seeds of 5 minutes on a 3+3 cluster, with the standard fault mix, all
                 invariants and the default parallelism.""".formatted(sizes.seeds()));
-        List<Outcome> outcomes = run("sweep", build -> List.of(sizes.seeds()));
+        List<Outcome> outcomes = run("sweep", _ -> List.of(sizes.seeds()));
         report.table(List.of(header(), times("Elapsed time", outcomes, "wall"), times("CPU time", outcomes, "cpu")));
     }
 
