@@ -24,7 +24,8 @@ enum NodeRule {
 
     /** The methods of {@link Math} whose result is specified to the last bit. A method of a later JDK is not listed. */
     private static final String EXACT_MATH = "abs|min|max|clamp|signum|copySign|ceil|floor|rint|round|sqrt|fma|scalb"
-            + "|ulp|getExponent|next(Up|Down|After)|IEEEremainder|(floor|ceil)(Div|Mod)|multiply(High|Full)|\\w+Exact";
+            + "|ulp|getExponent|next(Up|Down|After)|IEEEremainder|(floor|ceil)(Div|Mod)|multiply(High|Full)|\\w+Exact"
+            + "|unsignedMultiplyHigh";
 
     ArchRule rule() {
         return switch (this) {
