@@ -19,11 +19,11 @@ summary() {
     files=$(find . -path '*/target/surefire-reports/TEST-*.xml' -print)
     [ -n "$files" ] || { echo "no tests ran"; return; }
     # shellcheck disable=SC2086 # the paths contain no spaces
-    sed -n 's/.*<testsuite [^>]*>.*/&/p' $files | awk -v jdk="$1" '
+    sed -n 's/.*<testsuite [^>]*>.*/&/p' $files | awk '
         { for (i = 1; i <= NF; i++) if (match($i, /^(tests|errors|failures|skipped)="[0-9]+"/)) {
               split($i, pair, "\""); sub(/=.*/, "", $i); sum[$i] += pair[2] } }
-        END { printf "%s: tests %d, failures %d, errors %d, skipped %d\n",
-              jdk, sum["tests"], sum["failures"], sum["errors"], sum["skipped"] }'
+        END { printf "== Tests %d, failures %d, errors %d, skipped %d\n",
+              sum["tests"], sum["failures"], sum["errors"], sum["skipped"] }'
 }
 
 # Maven prints one line per failed test. This prints the start of each stack trace.
@@ -32,31 +32,15 @@ stack_traces() {
         | cut -c 1-400 || true
 }
 
-# verify JDK_HOME COMMAND...: runs the command, prints a summary, and returns the exit code of the command.
+# verify COMMAND...: runs the command, prints a summary, and returns the exit code of the command.
 verify() {
-    local home=$1 status=0
-    shift
+    local status=0
     find . -type d -path '*/target/surefire-reports' -prune -exec rm -rf {} +
-    echo "== $* (${home:-default JDK})"
-    if [ -n "$home" ]; then
-        JAVA_HOME="$home" "$@" || status=$?
-    else
-        "$@" || status=$?
-    fi
+    echo "== $*"
+    "$@" || status=$?
     [ "$status" = 0 ] || stack_traces
-    summary "${home:-default JDK}"
+    summary
     return "$status"
-}
-
-# Prints the home of a JDK version, from the workflow's setup step or else from Debian's directory.
-newest() {
-    local placed=JAVA_HOME_$1_X64 home
-    for home in ${!placed:+"${!placed}"} /usr/lib/jvm/*"$1"*; do
-        [ -x "$home/bin/javac" ] || continue
-        grep -q "^JAVA_VERSION=\"$1" "$home/release" 2>/dev/null || continue
-        echo "$home"
-        return
-    done
 }
 
 install_programs() {

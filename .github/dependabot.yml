@@ -15,9 +15,6 @@ updates:
         update-types: [minor, patch]
     ignore:
       - dependency-name: "io.clusterjar:*"
-      # These tools must run on JDK 17.
-      - dependency-name: com.google.errorprone:error_prone_core
-      - dependency-name: "com.palantir.javaformat:*"
       # Lucene 9 has the same stems as Redis.
       - dependency-name: "org.apache.lucene:*"
         update-types: ["version-update:semver-major"]

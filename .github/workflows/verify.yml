@@ -16,12 +16,16 @@ env:
 jobs:
   verify:
     if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        leg: [core, chain, heap, fresh, release]
     runs-on: ubuntu-24.04
     container:
       image: debian:12
       # Tests create network and mount namespaces, and mount loop devices.
       options: --init --privileged
-    timeout-minutes: 360
+    timeout-minutes: 120
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates bzip2
@@ -32,9 +36,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:
@@ -47,12 +49,13 @@ jobs:
           micromamba-version: 2.1.1-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/run --all
+      - run: .ci/run --all ${{ matrix.leg }}
       - uses: actions/upload-artifact@v7
         if: always()
         with:
-          name: verify
-          path: "**/target/surefire-reports"
+          name: verify-${{ matrix.leg }}
+          path: target/ci-reports
+          if-no-files-found: ignore
 
   quick:
     if: github.event_name != 'schedule'
@@ -67,7 +70,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:
@@ -96,7 +99,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:
@@ -130,7 +133,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:
@@ -157,7 +160,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:
@@ -199,7 +202,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: stCarolas/setup-maven@v5
         with:

@@ -132,7 +132,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- A processor path turns annotation processing on for every JDK, also from 23 on. -->
+          <!-- A processor path turns annotation processing on. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The installed JDKs of version 17 or later. */
+/** The installed JDKs of version 25 or later. */
 public final class Jdks {
     /** The directory that is searched, in addition to the variables {@code JAVA_HOME_*}. */
     public static final Path INSTALLED = Path.of("/usr/lib/jvm");
@@ -42,7 +42,7 @@ public final class Jdks {
             // Debian's Maven installs a JRE, which has no compiler.
             if (Files.isExecutable(home.resolve("bin/javac")) && Files.exists(release)) {
                 int feature = feature(Files.readString(release));
-                if (feature >= 17 && feature != Runtime.version().feature()) {
+                if (feature >= 25 && feature != Runtime.version().feature()) {
                     homes.add(home);
                 }
             }
