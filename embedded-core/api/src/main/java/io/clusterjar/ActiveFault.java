@@ -141,11 +141,15 @@ public final class ActiveFault implements Fault {
         /**
          * A slot migration that runs in the background, and completes after it is healed.
          *
+         * <p>If a master still refuses writes 20 s after that, the keys move regardless.
+         *
          * @since 0.1.0
          */
         MOVE,
         /**
          * The loss of a replica and its disk. Its crash is listed separately.
+         *
+         * <p>The replicas of that node are reattached.
          *
          * @since 0.1.0
          */

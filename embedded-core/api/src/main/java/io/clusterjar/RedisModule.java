@@ -36,6 +36,10 @@ public enum RedisModule {
      *   <li>{@code JSON.GET} with several paths keeps their order. Redis' order is unspecified.
      *   <li>{@code JSON.DEBUG MEMORY}, {@code MEMORY USAGE} and {@code DEBUG DIGEST} give other values.
      * </ul>
+     *
+     * <p>A reply has at most 512 MiB of text. A path has at most 64 KiB, 8 nested filters, 64 nested parentheses and 2
+     * million matches, and takes at most 50 million steps in one command. A regular expression has at most 65,536
+     * characters, 32 levels and 20,000 states.
      */
     JSON,
     /**
@@ -92,6 +96,55 @@ public enum RedisModule {
      *       clauses in {@code SEARCH}
      *   <li>Steps that read {@code @__score} after a {@code LOAD}, or a ranking's score after {@code LOAD *}
      * </ul>
+     *
+     * <p>Exceeding one of these limits is an error:
+     *
+     * <ul>
+     *   <li>An index: 128 text fields; 1,024 prefixes and stop words; 1 MiB in one {@code FT.CREATE}
+     *   <li>A document: 10 million steps, each about one word, one tag or 16 bytes; 1,024 bytes in a word that gets a
+     *       stem
+     *   <li>A query: 4 MiB; 200,000 tokens; 256 levels; 500,000 terms after expansion; 64 vector clauses; 1,024 bytes
+     *       in a wildcard pattern; 4,096 fields in {@code RETURN}; a {@code WINDOW} of 10,000; 1 billion steps
+     *   <li>An aggregation: 256 clauses; 256 keys or reducers in a clause; 256 fields in {@code COLLECT}; 1 million
+     *       groups
+     *   <li>An expression: 64 KiB; 128 levels; 1 MiB in a formatted or split string; 10 million steps for one row
+     *   <li>Cursors: {@code search-index-cursor-limit} (128) for each index, idle for {@code search-cursor-max-idle} (5
+     *       minutes) on the node's clock
+     * </ul>
+     *
+     * <p>These are the edge cases of indexing:
+     *
+     * <ul>
+     *   <li>The scan of existing keys runs in slices of about 2 ms. With up to 10,000 keys in database 0 and about
+     *       20,000 words, it ends before the command replies. {@code FT.DROPINDEX ... DD} and
+     *       {@code FT.ALTER ... SKIPINITIALSCAN} wait for it, as a query does.
+     *   <li>{@code FT.ALTER} and {@code FT.SYNUPDATE} can change the order of unsorted results and of equal scores.
+     *   <li>If the existing keys do not fit in the heap, the index is emptied, and {@code FT.INFO} shows
+     *       {@code OOM failure}. A later query starts the scan again, after a pause that doubles from 1 second to 10
+     *       minutes.
+     *   <li>A field is not indexed if its value exceeds a limit, or if its path has a refused regular expression.
+     *       Sorting, aggregations, {@code KNN}, {@code FT.TAGVALS}, {@code FT.SPELLCHECK} and the scores of other
+     *       documents can depend on it, and then fail. {@code SORTBY} or {@code SCORER DOCSCORE} avoids the dependence
+     *       of scores.
+     *   <li>{@code FLOAT32} vectors share the memory of their hash field or JSON array, except with Chronicle storage.
+     *   <li>A spherical ring encloses the smaller part of the globe. Where a polygon crosses itself, the areas that it
+     *       encloses twice are outside. A latitude beyond 90 degrees, an edge between opposite points, and a ring that
+     *       lies on one great circle or halves the globe are refused.
+     * </ul>
+     *
+     * <p>These are the edge cases of queries:
+     *
+     * <ul>
+     *   <li>On a JSON index, {@code LOAD *} does not make fields readable in {@code APPLY} and {@code FILTER}. In
+     *       {@code FT.HYBRID}, a {@code LOAD} replaces the columns {@code __key} and {@code __score}.
+     *   <li>Each read of a cursor has the whole timeout, and the cursor continues after a warning. It omits rows only
+     *       if its query timed out, or if its next row takes twice the timeout.
+     *   <li>Above {@code maxmemory}, a query fails with {@code search-on-oom fail}. By default its result is complete,
+     *       although Redis leaves out the shards that exceed the limit.
+     *   <li>In Chinese, tags, numbers, Latin words and, with {@code VERBATIM}, words between spaces work.
+     *   <li>A client's ACL rules also apply to the commands between shards. An {@code _FT.*} command also needs the
+     *       permission of its {@code FT.*} form.
+     * </ul>
      */
     SEARCH,
     /**
@@ -118,6 +171,16 @@ public enum RedisModule {
      *       therefore differ slightly, and {@code DUMP} can hold more nodes. The node counters of {@code TDIGEST.INFO}
      *       can differ on a replica.
      * </ul>
+     *
+     * <p>Bloom filters with option flags that Redis 8.8 does not write are refused. Exceeding one of these limits is an
+     * error, except that a compaction stops early:
+     *
+     * <ul>
+     *   <li>A filter: 1,024 Bloom or 65,536 cuckoo sub-filters; 250 million bits or fingerprints visited in one command
+     *   <li>A count-min sketch or top-k list: 512 MiB; 2,048 rows; a k of 1 million; 1 GiB hashed in one command;
+     *       2<sup>28</sup> counters in a merge
+     *   <li>A t-digest: a compression of 100,000; 2<sup>52</sup> observations; 2<sup>25</sup> nodes in a merge
+     * </ul>
      */
     BLOOM,
     /**
@@ -139,6 +202,12 @@ public enum RedisModule {
      * <ul>
      *   <li>{@code memoryUsage} is an estimate, and chunks can end at other samples after late samples or deletions.
      * </ul>
+     *
+     * <p>A series has at most 1,024 rules, and a number at most 5,120 bytes. One write decodes at most 200 million
+     * samples: a late sample or a deletion decodes its chunk, and its bucket for each rule.
+     *
+     * <p>On each node, a query replies with at most 50 million timestamps and values, or 10 million with {@code EMPTY},
+     * and with fewer if the heap is short. It can have 1,000 filters with 100,000 listed values.
      */
     TIMESERIES,
     /**
@@ -164,6 +233,15 @@ public enum RedisModule {
      *       layer.
      *   <li>A loaded set takes its {@code vset-uid} at its first {@code VINFO}, and its {@code hnsw-max-node-uid}
      *       starts at its size, because neither number is stored.
+     * </ul>
+     *
+     * <p>Exceeding one of these limits is an error:
+     *
+     * <ul>
+     *   <li>The matrix of {@code REDUCE}: 16,777,216 cells (inputs times outputs)
+     *   <li>A {@code FILTER}: 256 KiB; 500 million steps in one command; 16 MiB of attribute values at once; 100,000
+     *       array items in an attribute
+     *   <li>{@code VRANDMEMBER}: 16,777,216 elements for a negative count
      * </ul>
      */
     VECTOR_SET,

@@ -18,7 +18,60 @@ import java.util.Objects;
  *
  * <p>No version includes modules. {@link DeploymentBuilder#modules} adds them to any version.
  *
- * <p>These minor differences from the real servers apply to several of the versions after Redis 7.2:
+ * <h2>Elections</h2>
+ *
+ * After its master is marked as FAIL, a replica waits one to two units, plus two units for each replica that ranks
+ * before it, and then requests votes. On Redis, a unit is 500 ms, replicas with equal offsets have the same rank, and a
+ * master votes again for a shard only after twice the node timeout. Valkey changes these rules:
+ *
+ * <ul>
+ *   <li>Of replicas with equal offsets, the smaller node ID ranks first. A rank that improves shortens the wait. Each
+ *       recently failed shard with a smaller ID adds one unit.
+ *   <li>A master votes again in the next epoch, and a winner can start its next election at once. An election restarts
+ *       if another master wins its epoch.
+ *   <li>On 9.1, a unit is 1/30 of the node timeout, and at most 500 ms. The offset 0 adds 500 ms. Otherwise, the first
+ *       replica of the first shard does not wait if all other replicas report the FAIL.
+ *   <li>Only 9.1 elects a replica that missed its master's last config epoch, at the second attempt.
+ *   <li>Redis assigns the slots to an unreachable winner when the old master announces the failover. Valkey 9.1 does
+ *       that only if it knew the winner as a replica, and Valkey 8.1 never.
+ *   <li>A node rejoins after {@code CLUSTER RESET SOFT} unless its peers have forgotten it.
+ * </ul>
+ *
+ * <h2>Minor differences from the real servers</h2>
+ *
+ * These apply to every version, unless they name one:
+ *
+ * <ul>
+ *   <li>{@code DEBUG} subcommands about Redis' memory layout have no effect or a constant reply. With
+ *       {@code key-load-delay}, {@code RELOAD} and {@code LOADAOF} block the node instead of replying {@code LOADING}.
+ *       After {@code SET-DISABLE-DENY-SCRIPTS 1}, scripts still cannot change their connection, run or replace scripts,
+ *       save or reload the data, switch {@code appendonly}, or change the node's role.
+ *   <li>In {@code INFO}, the CPU times of the system and of children, the counters of the reply buffer and
+ *       {@code dump_payload_sanitizations} are 0. All CPU times are 0 in virtual time. {@code hz} equals
+ *       {@code configured_hz}, and the fields that describe a native build are fixed.
+ *   <li>{@code used_memory} counts 11 bytes per key for a database's hash tables, and lists as uncompressed. It omits
+ *       latency histograms, the slow log, AOF buffers, cluster links, and values that are only in Chronicle's files.
+ *       {@code MEMORY PURGE} has no effect, and {@code MEMORY MALLOC-STATS} has no figures.
+ *   <li>{@code SLOWLOG} and {@code MONITOR} also redact TLS key passphrases, and the credentials of a rejected
+ *       {@code HELLO} or {@code CONFIG SET}.
+ *   <li>Inside a transaction on a node over {@code maxmemory}, {@code WATCH} and {@code MULTI} fail with {@code ERR}.
+ *       Redis 7.2 replies {@code OOM}.
+ *   <li>{@code SCRIPT DEBUG YES} runs the script on a copy of the data. With {@code SYNC}, the node remains active in
+ *       its cluster. The debugger stops after a callback or a coroutine, not inside it.
+ *   <li>In a replica's {@code CLIENT LIST}, the master gets a new client ID with every connection.
+ *   <li>{@code repl-diskless-load disabled} and {@code on-empty-db} are equivalent: clients get {@code LOADING} during
+ *       the load.
+ *   <li>The replication stream and the AOF accept {@code DEL}, {@code RESTORE} and {@code RESTORE-ASKING} even if they
+ *       are renamed, because a slot migration propagates them.
+ *   <li>{@code SUNSUBSCRIBE} succeeds on a replica, during a slot migration and while the cluster is down. Redis can
+ *       redirect or refuse it.
+ *   <li>During a slot migration or a demotion, {@code PUBLISH} in a transaction does not prevent a redirect.
+ *   <li>Within two node timeouts of a replica's last election, Redis promotes it with its old votes, and the other
+ *       masters do not accept that. Here the replica waits for a new election, so a third {@code CLUSTER FAILOVER} in
+ *       that time times out.
+ * </ul>
+ *
+ * <p>These apply to several of the versions after Redis 7.2:
  *
  * <ul>
  *   <li>{@code COMMAND DOCS} and {@code HELP} use this project's wording for new commands, without complexity, history
@@ -46,6 +99,30 @@ import java.util.Objects;
  *       {@code CLUSTER FAILOVER} discards it at once.
  *   <li>{@code CLUSTER SETSLOT} inside {@code MULTI}, and the one that {@code reshard(..)} sends, is replicated but
  *       does not wait for the replicas. (The real Valkey 8.1.1 and 9.1.0 drop the connection at {@code EXEC}.)
+ *   <li>{@code repl-diskless-load flushdb} and {@code flush-before-load} behave like {@code disabled}.
+ *       {@code ClusterNode.stop()} ignores {@code shutdown-on-sigterm safe}.
+ *   <li>The queued commands of a transaction do not count towards {@code client-query-buffer-limit}. The heap limits
+ *       bound the queue in real time. In virtual time, an endless queue ends in an {@code OutOfMemoryError}.
+ *   <li>If a watched key changes after a transaction has queued a write, {@code EXEC} on a full Valkey node fails with
+ *       {@code EXECABORT}. The real server replies nil.
+ *   <li>A negative {@code LIMIT} offset in a sorted set range returns nothing. Valkey counts it from the end of a large
+ *       set.
+ *   <li>Over {@code maxmemory}, a script with a {@code #!lua} line starts if the same transaction has loaded it. The
+ *       real servers refuse it, unless its flags allow that.
+ *   <li>In a cluster, the errors of scripts have the texts of Redis 7.2. Valkey 9.1 checks the slot and the memory of a
+ *       script's write first, and so can reply with another error.
+ *   <li>{@code RESTORE REPLACE} does not publish {@code overwritten} or {@code type_changed}.
+ *   <li>{@code IDMPAUTO} derives its IDs with another hash. After data passes between a real and an embedded server,
+ *       the retry of an earlier request is not recognised as a duplicate.
+ *   <li>The auxiliary data and key metadata of native modules are skipped with a warning, where the real servers can
+ *       refuse the file.
+ *   <li>A value with duplicate fields, unsorted members or a pending entry without a consumer is always refused. The
+ *       real servers load it unchecked by default.
+ *   <li>A Valkey node without peers or slots delays a diskless full resync by at least 5 seconds. Otherwise
+ *       {@code restartWithoutData()} would empty the replica before its promotion.
+ *   <li>An atomic slot migration sends a changed key again as a whole, so the target raises {@code restore} and
+ *       {@code del} events. ACL rules apply to its {@code CLUSTER SYNCSLOTS}. A cancellation is ignored once the target
+ *       may have claimed the slots.
  * </ul>
  *
  * @since 0.1.0

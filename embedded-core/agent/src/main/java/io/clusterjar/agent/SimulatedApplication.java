@@ -50,8 +50,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is of a JDK or JUnit type.
  *
  * <p>{@code @Nested}, assumptions, AssertJ and Awaitility work. Spring's test annotations, such as
- * {@code @ActiveProfiles}, do not reach the instances and log a warning. So does a test without {@link #invariants} or
- * {@link #setup} that returns before its first fault.
+ * {@code @ActiveProfiles}, would not reach the instances, and fail the test. A test without {@link #invariants} or
+ * {@link #setup} logs a warning if it returns before its first fault.
  *
  * @since 0.1.0
  */
