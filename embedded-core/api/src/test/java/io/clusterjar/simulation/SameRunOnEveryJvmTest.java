@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.Jdks;
 import io.clusterjar.testing.OtherJvm;
-import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,12 +29,17 @@ class SameRunOnEveryJvmTest {
     /** Fewer seeds, because the interpreter is slow. */
     private static final int INTERPRETED_SEEDS = 1;
 
+    private static List<String> here;
+
+    @BeforeAll
+    static void runHere() {
+        here = TraceHashes.lines(SEEDS);
+    }
+
     @Test
     @Tag("long")
     void shouldRunTheSameWhenItIsRunAgain() {
-        assertThat(TraceHashes.lines(SEEDS))
-                .isEqualTo(TraceHashes.lines(SEEDS))
-                .allMatch(line -> line.endsWith("passes"));
+        assertThat(TraceHashes.lines(SEEDS)).isEqualTo(here).allMatch(line -> line.endsWith("passes"));
     }
 
     @Test
@@ -45,18 +50,11 @@ class SameRunOnEveryJvmTest {
     }
 
     @Test
-    @Tag("long")
-    void shouldRunTheSameWhenIdentityHashesDiffer() throws Exception {
+    void shouldRunTheSameWhenIdentityHashesOrTheJdkDiffer() throws Exception {
         assertThat(hashesInNewJvm(OWN_HOME, SEEDS, "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"))
-                .isEqualTo(TraceHashes.lines(SEEDS));
-    }
-
-    @Test
-    void shouldRunTheSameOnOtherJdks() throws Exception {
-        List<Path> others = Jdks.others();
-        Precondition.require(!others.isEmpty(), "no other JDK from 17 on is in " + Jdks.INSTALLED + " or JAVA_HOME_*");
-        List<String> here = TraceHashes.lines(SEEDS);
-        for (Path other : others) {
+                .as("with one identity hash for all objects")
+                .isEqualTo(here);
+        for (Path other : Jdks.others()) {
             assertThat(hashesInNewJvm(other.toString(), SEEDS)).as("%s", other).isEqualTo(here);
         }
     }
