@@ -28,7 +28,7 @@
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
     </dependency>
-    <!-- Use only the API of 5.1, the version that Spring Boot 2.7 manages. -->
+    <!-- Use only the API of 5.3, the version that Spring Boot 3.5 manages. -->
     <dependency>
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>

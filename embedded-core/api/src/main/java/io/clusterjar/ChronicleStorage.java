@@ -19,7 +19,7 @@ import java.util.Objects;
  * of {@code appendfsync}. Without AOF it recovers the state of its last save or clean shutdown, regardless of what its
  * master sent later.
  *
- * <p>This storage requires {@code io.clusterjar:clusterjar-chronicle} on the class path, JDK 17 to 25, and JVM flags.
+ * <p>This storage requires {@code io.clusterjar:clusterjar-chronicle} on the class path, JDK 25, and JVM flags.
  * Otherwise the start fails before it touches a file, with a message that names what is missing. When both disk and
  * heap are full, writes fail with {@code OOM} errors.
  *

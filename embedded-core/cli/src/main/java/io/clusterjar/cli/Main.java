@@ -161,17 +161,9 @@ public final class Main {
         return badInput || e instanceof UsageException ? ExitCode.USAGE : ExitCode.SOFTWARE;
     }
 
-    // Console.isTerminal() exists from JDK 22, where a console can also be redirected.
-    @SuppressWarnings("SystemConsoleNull")
+    @SuppressWarnings("SystemConsoleNull") // JDK 25 has no console when the streams are redirected
     private static boolean isTerminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJdk22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

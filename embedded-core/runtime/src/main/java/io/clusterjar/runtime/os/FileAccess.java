@@ -14,9 +14,6 @@ public enum FileAccess {
 
     /** Creates a directory and its parents, unless it exists. */
     public void createDirectories(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return; // early builds of JDK 17 would refuse a link to a directory
-        }
         for (Path path = directory; path != null; path = path.getParent()) {
             SymbolicLinks.requireTarget(path);
         }

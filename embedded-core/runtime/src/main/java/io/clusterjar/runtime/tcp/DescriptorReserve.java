@@ -14,12 +14,6 @@ final class DescriptorReserve {
 
     private final Deque<SocketChannel> held = new ArrayDeque<>();
 
-    DescriptorReserve() throws IOException {
-        // On JDK 17 the first close initializes a class that needs two descriptors. If that fails, no socket of this
-        // JVM can ever be closed.
-        SocketChannel.open().close();
-    }
-
     void fill() throws IOException {
         while (held.size() < SIZE) {
             held.push(SocketChannel.open());

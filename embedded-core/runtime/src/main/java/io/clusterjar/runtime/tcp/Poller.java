@@ -21,7 +21,7 @@ public final class Poller {
 
     private final Memory memory;
     private final TcpPlatform platform;
-    private final DescriptorReserve descriptors;
+    private final DescriptorReserve descriptors = new DescriptorReserve();
     private final Selector selector;
     private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(READ_BUFFER_BYTES);
     private final ByteBuffer writeBuffer = ByteBuffer.allocateDirect(READ_BUFFER_BYTES);
@@ -48,7 +48,6 @@ public final class Poller {
         this.memory = memory;
         this.platform = platform;
         try {
-            descriptors = new DescriptorReserve();
             selector = Selector.open();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot open a selector: " + e.getMessage(), e);

@@ -97,7 +97,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** Checks the pair with a test signature. For uncommon algorithms, compares only the algorithm names. */
+    /** Checks the pair by signing an empty message. For uncommon algorithms, compares only the algorithm names. */
     private static boolean isKeyPair(PublicKey publicKey, PrivateKey key) throws GeneralSecurityException {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
@@ -112,12 +112,9 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             return true;
         }
         Signature signature = Signature.getInstance(algorithm);
-        byte[] message = {1}; // JDK 17 does not verify an EdDSA signature without a message
         signature.initSign(key);
-        signature.update(message);
         byte[] signed = signature.sign();
         signature.initVerify(publicKey);
-        signature.update(message);
         try {
             return signature.verify(signed);
         } catch (SignatureException _) {

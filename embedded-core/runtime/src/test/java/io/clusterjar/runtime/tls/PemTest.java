@@ -37,7 +37,7 @@ class PemTest {
     private static PrivateKey key(String algorithm) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         if (algorithm.equals("EC")) {
-            generator.initialize(new ECGenParameterSpec("secp256r1")); // the default curve has changed since Java 17
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
         } else if (algorithm.equals("RSA")) {
             generator.initialize(1024); // the default size takes seconds, and has the same encoding
         }
