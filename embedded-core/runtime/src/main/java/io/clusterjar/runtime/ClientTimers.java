@@ -76,7 +76,7 @@ public final class ClientTimers {
             created.start();
             thread = created;
         }
-        long atNs = time.nowNs() + Math.min(Math.max(delayNs, MIN_DELAY_NS), TimeLimits.MAX_TIME.toNanos());
+        long atNs = time.nowNs() + Math.clamp(delayNs, MIN_DELAY_NS, TimeLimits.MAX_TIME.toNanos());
         BackgroundCall<?> caller = BackgroundCall.current();
         Timer timer = new Timer(atNs, activity, task, caller);
         if (atNs < nextNs) {

@@ -2,7 +2,6 @@ package io.clusterjar.runtime;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link NodeRuntime#await} and {@link NodeRuntime#poll} in real time. Used by any thread that is not a
@@ -16,8 +15,7 @@ final class RealTimeWaits {
      * The deadline of the poll whose condition this thread is evaluating. It also ends waits inside that condition,
      * such as that of an in-process client for its reply.
      */
-    @SuppressWarnings("ThreadLocalUsage") // belongs to one runtime, and is removed when the poll returns
-    private final ThreadLocal<@Nullable Long> enclosingEndNs = new ThreadLocal<>();
+    private final ScopedValue<Long> enclosingEndNs = ScopedValue.newInstance();
 
     RealTimeWaits(RealTimeRuntime runtime, IterationNotifier notifier) {
         this.runtime = runtime;
@@ -33,17 +31,7 @@ final class RealTimeWaits {
 
     boolean poll(BooleanSupplier condition, Duration timeout, Duration fastForward) {
         long endNs = endNs(timeout);
-        Long outerEndNs = enclosingEndNs.get();
-        enclosingEndNs.set(endNs);
-        try {
-            return pollUntil(condition, endNs, fastForward);
-        } finally {
-            if (outerEndNs == null) {
-                enclosingEndNs.remove();
-            } else {
-                enclosingEndNs.set(outerEndNs);
-            }
-        }
+        return ScopedValue.where(enclosingEndNs, endNs).call(() -> pollUntil(condition, endNs, fastForward));
     }
 
     private boolean pollUntil(BooleanSupplier condition, long endNs, Duration fastForward) {
@@ -80,8 +68,8 @@ final class RealTimeWaits {
 
     private long endNs(Duration timeout) {
         long endNs = System.nanoTime() + timeout.toNanos();
-        Long outerEndNs = enclosingEndNs.get();
-        return outerEndNs != null && outerEndNs - endNs < 0 ? outerEndNs : endNs;
+        long outerEndNs = enclosingEndNs.isBound() ? enclosingEndNs.get() : endNs;
+        return outerEndNs - endNs < 0 ? outerEndNs : endNs;
     }
 
     private static boolean hasPassed(long endNs) {

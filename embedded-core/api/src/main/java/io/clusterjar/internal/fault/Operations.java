@@ -39,7 +39,7 @@ record Operations(Deployment deployment, boolean step) {
     @Nullable
     Fault ring(FaultValue fault, List<String> ring) {
         int size = ring.size();
-        int reach = (size / 2 + 1) / 2; // neighbours per side; a majority including the node itself
+        int reach = Math.ceilDiv(size / 2, 2); // neighbours per side; a majority including the node itself
         List<Fault> cuts = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             for (int j = i + 1; j < size; j++) {

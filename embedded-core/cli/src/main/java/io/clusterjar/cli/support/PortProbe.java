@@ -21,8 +21,6 @@ public final class PortProbe {
     /** A firewall or a full backlog can leave a probe unanswered, so the probes are short and concurrent. */
     private static final int TIMEOUT_MS = 100;
 
-    private static final int MAX_THREADS = 16;
-
     private PortProbe() {}
 
     /** A loopback address at which another program accepts connections. */
@@ -40,8 +38,7 @@ public final class PortProbe {
 
     /** Connects to each port over IPv4 and IPv6, and sends no data. Skips numbers that are not fixed ports. */
     public static List<Listener> findListeners(List<Integer> ports) {
-        ExecutorService threads = Executors.newFixedThreadPool(MAX_THREADS);
-        try {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Optional<Listener>>> probes = new ArrayList<>();
             for (int port : ports) {
                 if (port > 0 && port <= 0xFFFF) {
@@ -49,8 +46,6 @@ public final class PortProbe {
                 }
             }
             return probes.stream().flatMap(probe -> probe.join().stream()).toList();
-        } finally {
-            threads.shutdown();
         }
     }
 

@@ -127,7 +127,7 @@ public final class TcpConnection implements Poller.ChannelHandler {
     }
 
     private static int seconds(long ms) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(1, ms / 1000));
+        return Math.clamp(ms / 1000, 1, Integer.MAX_VALUE);
     }
 
     /** Sets an extended option, if supported. Looks it up by name because the {@code jdk.net} module may be absent. */

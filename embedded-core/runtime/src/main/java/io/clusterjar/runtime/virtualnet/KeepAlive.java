@@ -24,8 +24,8 @@ public record KeepAlive(long idleNs, long intervalNs, int probes) {
         if (userTimeoutNs == 0) {
             return this;
         }
-        long count = Math.max(1, (userTimeoutNs - idleNs + intervalNs - 1) / intervalNs);
-        return new KeepAlive(idleNs, intervalNs, (int) Math.min(count, Integer.MAX_VALUE));
+        long count = Math.ceilDiv(userTimeoutNs - idleNs, intervalNs);
+        return new KeepAlive(idleNs, intervalNs, Math.clamp(count, 1, Integer.MAX_VALUE));
     }
 
     /** Returns the time until the next probe, when the peer has been silent for {@code silentNs}. */

@@ -163,7 +163,7 @@ public final class ClientSession {
     RespLink linkTo(Address address) {
         RespLink link = links.get(address);
         if (link == null) {
-            long connectMs = Math.min(MAX_CONNECT_MS, Math.max(1, timeout.toMillis() / 2));
+            long connectMs = Math.clamp(timeout.toMillis() / 2, 1, MAX_CONNECT_MS);
             link = new RespLink(handler -> process.connect(address, handler), new LinkOwner(address))
                     .connectWithin(process.timers(), connectMs);
             links.put(address, link);
