@@ -54,14 +54,11 @@ public interface Scene {
     }
 
     private IllegalStateException wrongKind(String accessor) {
-        String advice;
-        if (deployment() instanceof EmbeddedCluster) {
-            advice = "a cluster; use cluster()";
-        } else if (deployment() instanceof EmbeddedSentinel) {
-            advice = "a Sentinel deployment; use sentinel()";
-        } else {
-            advice = "a standalone deployment; use redis()";
-        }
+        String advice = switch (deployment()) {
+            case EmbeddedCluster _ -> "a cluster; use cluster()";
+            case EmbeddedSentinel _ -> "a Sentinel deployment; use sentinel()";
+            case EmbeddedRedis _ -> "a standalone deployment; use redis()";
+        };
         return new IllegalStateException(accessor + " is not available because this is " + advice);
     }
 

@@ -116,15 +116,13 @@ public record Targets(Deployment deployment, boolean step) {
     }
 
     private List<Server> serversOf(Selector part) {
-        if (part instanceof Selectors.MasterOf master) {
-            return masterOf(master.key()).stream().toList();
-        } else if (part instanceof Selectors.ReplicaOf replica) {
-            return masterOf(replica.key()).stream()
+        return switch (part) {
+            case Selectors.MasterOf master -> masterOf(master.key()).stream().toList();
+            case Selectors.ReplicaOf replica -> masterOf(replica.key()).stream()
                     .flatMap(master -> deployment.replicasOf(master).stream())
                     .limit(1)
                     .toList();
-        } else if (part instanceof Selectors.Group group) {
-            return switch (group) {
+            case Selectors.Group group -> switch (group) {
                 case MINORITY -> minority();
                 case MASTERS -> deployment.masters();
                 case REPLICAS -> deployment.replicas();
@@ -133,7 +131,12 @@ public record Targets(Deployment deployment, boolean step) {
                 case REST, CLIENTS, DATABASE ->
                     throw new IllegalStateException(group + " is valid only as a side of a link");
             };
-        }
+            case Selectors.Nodes _, Selectors.Sentinels _, Selectors.Proxy _, Selectors.Client _, Selectors.Several _ ->
+                namedServers(part);
+        };
+    }
+
+    private List<Server> namedServers(Selector part) {
         List<Server> found = new ArrayList<>();
         for (String name : named(part)) {
             Optional<Server> server = deployment.servers().stream()

@@ -121,18 +121,19 @@ final class LossJudge {
         List<Judgement> judgements =
                 rules.judge(writes.stream().map(this::locate).toList());
         return IntStream.range(0, writes.size())
-                .mapToObj(i -> writes.get(i) instanceof Evicted evicted
-                        ? considerMigration(evicted.write, judgements.get(i))
-                        : considerCause((Discarded) writes.get(i), judgements.get(i)))
+                .mapToObj(i -> switch (writes.get(i)) {
+                    case Evicted evicted -> considerMigration(evicted.write, judgements.get(i));
+                    case Discarded discarded -> considerCause(discarded, judgements.get(i));
+                })
                 .toList();
     }
 
     private LossRules.Write locate(Evidence evidence) {
-        if (evidence instanceof Evicted evicted) {
-            long sinceNs = promotedNs(evicted.receipt.node(), startNs + evicted.write.invokedNs());
-            return LossRules.Write.of(evicted.write, evicted.receipt, sinceNs);
-        }
-        return lastArrival((Discarded) evidence);
+        return switch (evidence) {
+            case Evicted(Operation write, Receipt receipt) ->
+                LossRules.Write.of(write, receipt, promotedNs(receipt.node(), startNs + write.invokedNs()));
+            case Discarded discarded -> lastArrival(discarded);
+        };
     }
 
     /** Returns the write as its last shard received it: from the client, or in a slot migration. */

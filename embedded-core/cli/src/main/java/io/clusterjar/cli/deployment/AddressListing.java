@@ -23,16 +23,24 @@ public final class AddressListing {
     /** Returns the Redis nodes, then the sentinels, then the proxies. */
     public static List<ServerNode> servers(RedisDeployment deployment) {
         return requireNonNull(deployment, "deployment").servers().stream()
-                .sorted(Comparator.comparingInt(
-                        server -> server instanceof ClusterNode ? 0 : server instanceof SentinelNode ? 1 : 2))
+                .sorted(Comparator.comparingInt(server -> switch (server) {
+                    case ClusterNode _ -> 0;
+                    case SentinelNode _ -> 1;
+                    case ProxyNode _ -> 2;
+                }))
                 .toList();
     }
 
     /** Returns what a server does, such as {@code master of slots 0-5460}. A proxy is described by its name. */
     public static String role(ServerNode server) {
-        if (!(requireNonNull(server, "server") instanceof ClusterNode node)) {
-            return server instanceof SentinelNode ? "sentinel" : server.name();
-        }
+        return switch (requireNonNull(server, "server")) {
+            case ClusterNode node -> nodeRole(node);
+            case SentinelNode _ -> "sentinel";
+            case ProxyNode proxy -> proxy.name();
+        };
+    }
+
+    private static String nodeRole(ClusterNode node) {
         Optional<ClusterNode> master = node.master();
         if (master.isPresent()) {
             return "replica of " + master.get().address();

@@ -44,13 +44,12 @@ public final class CommandLine {
     }
 
     private static String word(Object value) {
-        if (value instanceof List<?> list) {
-            return list.stream().map(CommandLine::word).collect(Collectors.joining(","));
-        } else if (value instanceof Duration duration) {
-            return Durations.cli(duration);
-        } else if (value instanceof Enum<?> constant) {
-            return Json.name(constant);
-        }
-        return value instanceof Endpoint endpoint ? endpoint.name() : value.toString();
+        return switch (value) {
+            case List<?> list -> list.stream().map(CommandLine::word).collect(Collectors.joining(","));
+            case Duration duration -> Durations.cli(duration);
+            case Enum<?> constant -> Json.name(constant);
+            case Endpoint endpoint -> endpoint.name();
+            default -> value.toString();
+        };
     }
 }

@@ -97,13 +97,10 @@ final class Replay {
         restoreStart();
         List<Recording.Entry> entries = recording.entries();
         for (int i = 0; i < entries.size(); i++) {
-            Recording.Entry entry = entries.get(i);
-            if (entry instanceof Recording.Observed observed) {
-                observe(observed.state(), entries.subList(i, entries.size()));
-            } else if (entry instanceof Recording.Acted action) {
-                act(action.operation(), action.interleaved());
-            } else if (entry instanceof Recording.Wrote wrote) {
-                repeatWrites(wrote.run(), wrote.continuous());
+            switch (entries.get(i)) {
+                case Recording.Observed observed -> observe(observed.state(), entries.subList(i, entries.size()));
+                case Recording.Acted(Operation operation, boolean interleaved) -> act(operation, interleaved);
+                case Recording.Wrote(WriteRun run, boolean continuous) -> repeatWrites(run, continuous);
             }
         }
         boolean running = snapshots().stream().anyMatch(at -> !at.faults().isEmpty() && !at.frozen());
@@ -332,11 +329,11 @@ final class Replay {
         List<ClusterNode> candidates = new ArrayList<>(promotion.rivals());
         candidates.add(promotion.winner());
         return rest.stream()
-                .flatMap(entry -> entry instanceof Recording.Acted step
-                        ? step.operation().render().java().stream()
-                        : entry instanceof Recording.Wrote wrote
-                                ? Stream.of(wrote.run().java())
-                                : Stream.empty())
+                .flatMap(entry -> switch (entry) {
+                    case Recording.Acted step -> step.operation().render().java().stream();
+                    case Recording.Wrote wrote -> Stream.of(wrote.run().java());
+                    case Recording.Observed _ -> Stream.<Code>empty();
+                })
                 .flatMap(Code::operands)
                 .anyMatch(candidates::contains);
     }

@@ -195,12 +195,11 @@ final class FaultRequest {
 
     /** Returns the endpoint that a selector names, or empty for one that selects by role. */
     private Optional<Endpoint> endpoint(String field, Selector single) {
-        if (single instanceof Selectors.Client client) {
-            return Optional.of(session.client(field, client.name()));
-        }
-        boolean isName = single instanceof Selectors.Nodes
-                || single instanceof Selectors.Sentinels
-                || single instanceof Selectors.Proxy;
-        return isName ? Optional.of(session.server(field, single.toString())) : Optional.empty();
+        return switch (single) {
+            case Selectors.Client client -> Optional.of(session.client(field, client.name()));
+            case Selectors.Nodes _, Selectors.Sentinels _, Selectors.Proxy _ ->
+                Optional.of(session.server(field, single.toString()));
+            case Selectors.MasterOf _, Selectors.ReplicaOf _, Selectors.Several _, Selectors.Group _ -> Optional.empty();
+        };
     }
 }

@@ -34,25 +34,17 @@ final class Errors {
 
     /** Returns the error for an exception. One that the core does not document is a bug, and has the status 500. */
     static ApiException translate(Throwable e) {
-        if (e instanceof ApiException refusal) {
-            return refusal;
-        }
-        if (e instanceof IllegalArgumentException) {
-            return error(400, "invalid-value", e);
-        }
-        if (e instanceof AwaitTimeoutException) {
-            return error(409, "timeout", e);
-        }
-        if (e instanceof UncheckedIOException) { // such as a node that cannot save nodes.conf under a disk fault
-            return new ApiException(409, "io-failure", "A node's disk or socket failed: " + e.getMessage(), null);
-        }
-        if (e instanceof DeploymentClosedException) {
-            return error(409, "closed", e);
-        }
-        if (e instanceof EngineLimitException || e instanceof UnsupportedOperationException) {
-            return error(409, "unsupported", e);
-        }
-        return e instanceof IllegalStateException ? error(409, "wrong-state", e) : error(500, "internal-error", e);
+        return switch (e) {
+            case ApiException refusal -> refusal;
+            case IllegalArgumentException _ -> error(400, "invalid-value", e);
+            case AwaitTimeoutException _ -> error(409, "timeout", e);
+            case UncheckedIOException _ -> // such as a node that cannot save nodes.conf under a disk fault
+                new ApiException(409, "io-failure", "A node's disk or socket failed: " + e.getMessage(), null);
+            case DeploymentClosedException _ -> error(409, "closed", e);
+            case EngineLimitException _, UnsupportedOperationException _ -> error(409, "unsupported", e);
+            case IllegalStateException _ -> error(409, "wrong-state", e);
+            default -> error(500, "internal-error", e);
+        };
     }
 
     private static ApiException error(int status, String code, Throwable cause) {

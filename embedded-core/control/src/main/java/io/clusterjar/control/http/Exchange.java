@@ -89,12 +89,10 @@ final class Exchange {
 
     void send(int status, Reply reply) throws IOException {
         workers.endIo();
-        if (reply instanceof Reply.Value value) {
-            sendText(status, new Reply.Text(Route.JSON, Json.write(value.value())));
-        } else if (reply instanceof Reply.Text text) {
-            sendText(status, text);
-        } else if (reply instanceof Reply.Events events) {
-            sendEvents(status, events.writer());
+        switch (reply) {
+            case Reply.Value(Object value) -> sendText(status, new Reply.Text(Route.JSON, Json.write(value)));
+            case Reply.Text text -> sendText(status, text);
+            case Reply.Events(Reply.EventWriter writer) -> sendEvents(status, writer);
         }
     }
 

@@ -110,13 +110,14 @@ final class JsonBinder {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == Map.class ? map(arguments[1], path) : list(arguments[0], path);
         }
-        if (type instanceof JsonType.ListOf list) {
-            return list(list.element(), path);
+        if (type instanceof JsonType declared) {
+            return switch (declared) {
+                case JsonType.ListOf(Type element) -> list(element, path);
+                case JsonType.Struct struct -> fields(struct, path);
+                case JsonType.Choice _ -> value(String.class, path);
+            };
         }
-        if (type instanceof JsonType.Struct) {
-            return fields(type, path);
-        }
-        Class<?> raw = type instanceof JsonType.Choice ? String.class : (Class<?>) type;
+        Class<?> raw = (Class<?>) type;
         if (raw.isRecord()) {
             Map<String, ?> values = fields(raw, path);
             return construct(

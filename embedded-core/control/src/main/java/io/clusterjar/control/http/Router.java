@@ -42,14 +42,11 @@ public final class Router {
     public JsonNode call(Session session, String method, String target, @Nullable Object body) {
         Target parsed = Target.parse(target.getBytes(StandardCharsets.UTF_8));
         String text = body == null ? "" : body instanceof String json ? json : Json.write(body);
-        Reply reply = run(find(method, parsed), session, parsed, _ -> Optional.empty(), text);
-        if (reply instanceof Reply.Value value) {
-            return Json.tree(value.value());
-        }
-        if (reply instanceof Reply.Text plain) {
-            return Json.tree(plain.text());
-        }
-        throw ApiException.unsupported(target + " streams events and requires HTTP");
+        return switch (run(find(method, parsed), session, parsed, _ -> Optional.empty(), text)) {
+            case Reply.Value(Object value) -> Json.tree(value);
+            case Reply.Text plain -> Json.tree(plain.text());
+            case Reply.Events _ -> throw ApiException.unsupported(target + " streams events and requires HTTP");
+        };
     }
 
     Route find(String method, Target target) {

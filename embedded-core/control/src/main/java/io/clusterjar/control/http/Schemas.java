@@ -29,8 +29,16 @@ final class Schemas {
      */
     ObjectNode of(Type declared, boolean request) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
-        if (declared instanceof JsonType.ListOf list) {
-            return schema.put("type", "array").set("items", of(list.element(), request));
+        if (declared instanceof JsonType type) {
+            return switch (type) {
+                case JsonType.ListOf(Type element) ->
+                    schema.put("type", "array").set("items", of(element, request));
+                case JsonType.Struct struct -> reference(struct, request);
+                case JsonType.Choice choice -> {
+                    choice.names().forEach(schema.put("type", "string").putArray("enum")::add);
+                    yield schema;
+                }
+            };
         }
         if (declared instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
@@ -38,12 +46,8 @@ final class Schemas {
                     ? schema.put("type", "object").set("additionalProperties", of(arguments[1], request))
                     : of(new JsonType.ListOf(arguments[0]), request);
         }
-        if (declared instanceof JsonType.Choice choice) {
-            choice.names().forEach(schema.put("type", "string").putArray("enum")::add);
-            return schema;
-        }
         if (!(declared instanceof Class<?> plain) || plain.isRecord()) {
-            return schema.put("$ref", "#/components/schemas/" + component(declared, request));
+            return reference(declared, request);
         }
         Class<?> type = MethodType.methodType(plain).wrap().returnType();
         if (type.isEnum()) {
@@ -63,6 +67,10 @@ final class Schemas {
             return schema;
         }
         throw new IllegalArgumentException(declared + " has no JSON schema");
+    }
+
+    private ObjectNode reference(Type record, boolean request) {
+        return JsonNodeFactory.instance.objectNode().put("$ref", "#/components/schemas/" + component(record, request));
     }
 
     private String component(Type record, boolean request) {

@@ -12,26 +12,29 @@ import java.util.stream.Stream;
  * from its arguments.
  *
  * @param template source in which {@code #} stands for the deployment and each {@code $} for the next argument
- * @param arguments strings, numbers, durations, enum constants, classes, endpoints, other code, the records of this
- *     class, and lists of these, which are separated by commas
+ * @param arguments strings, numbers, durations, enum constants, classes, endpoints, other code, {@link Element}s,
+ *     and lists of these, which are separated by commas
  */
 public record Code(String template, List<?> arguments) {
     private static final int MAX_COMMENT_CHARS = 105;
 
+    /** An argument that stands for a piece of source instead of a value. */
+    public sealed interface Element {}
+
     /** Source that is printed unchanged. It must not contain users' text. */
-    public record Verbatim(String source) {}
+    public record Verbatim(String source) implements Element {}
 
     /** A class that this module cannot name, by its qualified name. */
-    public record Type(String name) {}
+    public record Type(String name) implements Element {}
 
     /** A statically imported method of a class. */
-    public record StaticMethod(String type, String name) {}
+    public record StaticMethod(String type, String name) implements Element {}
 
     /** A method that the generated class must declare. */
-    public record Helper(String name, Code source) {}
+    public record Helper(String name, Code source) implements Element {}
 
     /** A local variable. */
-    public record Variable(String name) {
+    public record Variable(String name) implements Element {
         /** Returns the variable of an added node. Node names are not reused, so a replay can have other ones. */
         public static Variable of(ClusterNode node) {
             return new Variable(node.name().replace("-", ""));
@@ -44,10 +47,10 @@ public record Code(String template, List<?> arguments) {
     }
 
     /** An expression whose value is assigned to a new variable, unless that variable exists. */
-    public record Declaration(Class<?> type, Variable variable, Code value) {}
+    public record Declaration(Class<?> type, Variable variable, Code value) implements Element {}
 
     /** Code that uses a variable, with the alternative for source that does not declare it. */
-    public record IfDeclared(Variable variable, Code then, Code otherwise) {}
+    public record IfDeclared(Variable variable, Code then, Code otherwise) implements Element {}
 
     /** Returns the code for a template and its arguments. */
     public static Code of(String template, Object... arguments) {
@@ -116,15 +119,13 @@ public record Code(String template, List<?> arguments) {
     }
 
     private static Stream<Object> parts(Object argument) {
-        if (argument instanceof List<?> list) {
-            return list.stream().flatMap(Code::parts);
-        } else if (argument instanceof Code code) {
-            return Stream.concat(Stream.of(code), parts(code.arguments));
-        } else if (argument instanceof Declaration declaration) {
-            return parts(declaration.value());
-        } else if (argument instanceof IfDeclared choice) {
-            return parts(choice.then());
-        }
-        return argument instanceof ClusterNode node ? Stream.of(node, Variable.of(node)) : Stream.of(argument);
+        return switch (argument) {
+            case List<?> list -> list.stream().flatMap(Code::parts);
+            case Code code -> Stream.concat(Stream.of(code), parts(code.arguments));
+            case Declaration declaration -> parts(declaration.value());
+            case IfDeclared choice -> parts(choice.then());
+            case ClusterNode node -> Stream.of(node, Variable.of(node));
+            default -> Stream.of(argument);
+        };
     }
 }

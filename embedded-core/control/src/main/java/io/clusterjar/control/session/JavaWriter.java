@@ -3,6 +3,7 @@ package io.clusterjar.control.session;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Endpoint;
+import io.clusterjar.ProxyNode;
 import io.clusterjar.SentinelNode;
 import java.time.Duration;
 import java.util.HashSet;
@@ -54,49 +55,45 @@ public final class JavaWriter {
     }
 
     private String print(Object value) {
-        if (value instanceof Code code) {
-            return fill(code);
-        } else if (value instanceof List<?> list) {
-            return join(list, ", ");
-        } else if (value instanceof Endpoint endpoint) {
-            return endpoint(endpoint);
-        } else if (value instanceof Code.Verbatim verbatim) {
-            return verbatim.source();
-        } else if (value instanceof Code.Variable variable) {
-            return variable.name();
-        } else if (value instanceof Code.Declaration declaration) {
-            String expression = fill(declaration.value());
-            return needed.test(declaration.variable()) && declared.add(declaration.variable())
-                    ? print(declaration.type()) + " " + declaration.variable().name() + " = " + expression
-                    : expression;
-        } else if (value instanceof Code.IfDeclared choice) {
-            return fill(declared.contains(choice.variable()) ? choice.then() : choice.otherwise());
-        } else if (value instanceof Code.StaticMethod method) {
-            staticImports.add("import static " + method.type() + "." + method.name() + ";\n");
-            return method.name();
-        } else if (value instanceof Code.Helper helper) {
-            helpers.add(fill(helper.source()));
-            return helper.name();
-        }
-        return literal(value);
+        return switch (value) {
+            case Code code -> fill(code);
+            case List<?> list -> join(list, ", ");
+            case Endpoint endpoint -> endpoint(endpoint);
+            case Code.Element element -> element(element);
+            case String text -> Quoting.java(text);
+            case Class<?> type -> imported(type.getCanonicalName());
+            case Enum<?> constant -> print(constant.getDeclaringClass()) + "." + constant.name();
+            case Duration duration -> {
+                imported(Duration.class.getName());
+                yield Durations.java(duration);
+            }
+            case Long number -> number + (number == number.intValue() ? "" : "L");
+            default -> ((Number) value).toString();
+        };
     }
 
-    private String literal(Object value) {
-        if (value instanceof String text) {
-            return Quoting.java(text);
-        } else if (value instanceof Code.Type type) {
-            return imported(type.name());
-        } else if (value instanceof Class<?> type) {
-            return imported(type.getCanonicalName());
-        } else if (value instanceof Enum<?> constant) {
-            return literal(constant.getDeclaringClass()) + "." + constant.name();
-        } else if (value instanceof Duration duration) {
-            imported(Duration.class.getName());
-            return Durations.java(duration);
-        } else if (value instanceof Long number) {
-            return number + (number == number.intValue() ? "" : "L");
-        }
-        return ((Number) value).toString();
+    private String element(Code.Element element) {
+        return switch (element) {
+            case Code.Verbatim(String source) -> source;
+            case Code.Type(String name) -> imported(name);
+            case Code.Variable(String name) -> name;
+            case Code.Declaration(Class<?> type, Code.Variable variable, Code value) -> {
+                String expression = fill(value);
+                yield needed.test(variable) && declared.add(variable)
+                        ? print(type) + " " + variable.name() + " = " + expression
+                        : expression;
+            }
+            case Code.IfDeclared(Code.Variable variable, Code then, Code otherwise) ->
+                fill(declared.contains(variable) ? then : otherwise);
+            case Code.StaticMethod(String type, String name) -> {
+                staticImports.add("import static " + type + "." + name + ";\n");
+                yield name;
+            }
+            case Code.Helper(String name, Code source) -> {
+                helpers.add(fill(source));
+                yield name;
+            }
+        };
     }
 
     private String imported(String name) {
@@ -121,16 +118,16 @@ public final class JavaWriter {
     }
 
     private String endpoint(Endpoint endpoint) {
-        if (endpoint instanceof ClusterNode node) {
-            Code.Variable variable = Code.Variable.of(node);
-            return declared.contains(variable) ? variable.name() : fill(Code.of("#.node($)", node.name()));
-        } else if (endpoint instanceof ClientView) {
-            return fill(Code.of("#.clientView($)", endpoint.name()));
-        } else if (endpoint instanceof SentinelNode sentinel) {
-            return fill(Code.of("#.sentinel($)", topology.sentinels().indexOf(sentinel)));
-        }
-        return fill(Code.of(
+        return switch (endpoint) {
+            case ClusterNode node -> {
+                Code.Variable variable = Code.Variable.of(node);
+                yield declared.contains(variable) ? variable.name() : fill(Code.of("#.node($)", node.name()));
+            }
+            case ClientView view -> fill(Code.of("#.clientView($)", view.name()));
+            case SentinelNode sentinel -> fill(Code.of("#.sentinel($)", topology.sentinels().indexOf(sentinel)));
+            case ProxyNode proxy -> fill(Code.of(
                 "#.servers().stream().filter(server -> server.name().equals($)).findFirst().orElseThrow()",
-                endpoint.name()));
+                proxy.name()));
+        };
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Endpoint;
+import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
@@ -206,8 +207,11 @@ public final class Session implements AutoCloseable {
     }
 
     private static boolean hasId(ServerNode server, String id) {
-        return (server instanceof ClusterNode node && node.id().equals(id))
-                || (server instanceof SentinelNode sentinel && sentinel.id().equals(id));
+        return switch (server) {
+            case ClusterNode node -> node.id().equals(id);
+            case SentinelNode sentinel -> sentinel.id().equals(id);
+            case ProxyNode _ -> false;
+        };
     }
 
     private static ApiException unknown(String field, String name, List<? extends Endpoint> known) {

@@ -21,12 +21,11 @@ public sealed interface TopologyStrategy {
 
     /** Returns the strategy of a deployment. */
     static TopologyStrategy of(RedisDeployment deployment) {
-        if (deployment instanceof EmbeddedCluster cluster) {
-            return new Cluster(cluster);
-        }
-        return deployment instanceof EmbeddedSentinel redis
-                ? new Sentinel(redis)
-                : new Standalone((EmbeddedRedis) deployment);
+        return switch (deployment) {
+            case EmbeddedCluster cluster -> new Cluster(cluster);
+            case EmbeddedSentinel redis -> new Sentinel(redis);
+            case EmbeddedRedis redis -> new Standalone(redis);
+        };
     }
 
     /** Returns the kind. */

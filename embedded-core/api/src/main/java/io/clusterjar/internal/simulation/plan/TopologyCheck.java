@@ -78,30 +78,42 @@ public final class TopologyCheck {
     }
 
     public static Optional<String> problem(Selector selector, Topology topology) {
-        if (selector instanceof Selectors.Several several) {
-            return several.parts().stream()
+        return switch (selector) {
+            case Selectors.Several several -> several.parts().stream()
                     .flatMap(part -> problem(part, topology).stream())
                     .findFirst();
-        } else if (selector instanceof Selectors.Nodes nodes) {
-            return firstFrom(nodes.indices(), topology.nodes())
+            case Selectors.Nodes nodes -> firstFrom(nodes.indices(), topology.nodes())
                     .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
                             + (topology.nodes() == 1
                                     ? "only node-1"
                                     : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
-        } else if (selector instanceof Selectors.Sentinels sentinels) {
-            return firstFrom(sentinels.indices(), topology.sentinels())
+            case Selectors.Sentinels sentinels -> firstFrom(sentinels.indices(), topology.sentinels())
                     .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
                             + topology.sentinels());
-        } else if ((selector == Selector.replicas() || selector instanceof Selectors.ReplicaOf)
-                && topology.replicasPerMaster() == 0) {
-            return Optional.of(selector + " matches nothing: the deployment has no replicas");
-        } else if (selector == Selector.sentinels() && topology.sentinels() == 0) {
-            return Optional.of(selector + " matches nothing: the deployment has no sentinels");
-        } else if (selector == Selector.minority() && topology.masters() < MIN_MASTERS_FOR_MINORITY) {
-            return Optional.of(selector + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
-                    + " masters, but the deployment has " + topology.masters());
-        }
-        return Optional.empty();
+            case Selectors.ReplicaOf _ -> problemWithReplicas(selector, topology);
+            case Selectors.Group group -> problemWithGroup(group, topology);
+            case Selectors.MasterOf _, Selectors.Client _, Selectors.Proxy _ -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> problemWithGroup(Selectors.Group group, Topology topology) {
+        return switch (group) {
+            case REPLICAS -> problemWithReplicas(group, topology);
+            case SENTINELS -> topology.sentinels() == 0
+                    ? Optional.of(group + " matches nothing: the deployment has no sentinels")
+                    : Optional.empty();
+            case MINORITY -> topology.masters() < MIN_MASTERS_FOR_MINORITY
+                    ? Optional.of(group + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
+                            + " masters, but the deployment has " + topology.masters())
+                    : Optional.empty();
+            case MASTERS, ALL, REST, CLIENTS, DATABASE -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> problemWithReplicas(Selector selector, Topology topology) {
+        return topology.replicasPerMaster() == 0
+                ? Optional.of(selector + " matches nothing: the deployment has no replicas")
+                : Optional.empty();
     }
 
     private static Optional<Integer> firstFrom(List<Integer> indices, int limit) {
