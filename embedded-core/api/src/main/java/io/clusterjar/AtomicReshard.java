@@ -69,7 +69,7 @@ public final class AtomicReshard {
             throw new IllegalArgumentException("sources=" + migrations.size()
                     + " must be 1 to hold an atomic migration; select slots of one master other than the target");
         }
-        AtomicResharding held = new AtomicResharding(migrations.get(0), slots, target.server(), progress, step);
+        AtomicResharding held = new AtomicResharding(migrations.getFirst(), slots, target.server(), progress, step);
         held.start();
         return held;
     }

@@ -128,7 +128,7 @@ public final class DeploymentSpec {
     }
 
     private ServerConfig config() {
-        return launch.definitions().get(0).config();
+        return launch.definitions().getFirst().config();
     }
 
     /** Returns the storage directory, or empty if files are stored in memory. */
@@ -332,13 +332,13 @@ public final class DeploymentSpec {
             resolved.clock().applyTo(runtime.time());
             if (runtime instanceof RealTimeRuntime realTime) {
                 StartChecks.warnOfDroppedDirectives(resolved);
-                realTime.useLocalHosts(resolved.definitions().get(0).config().localHosts());
+                realTime.useLocalHosts(resolved.definitions().getFirst().config().localHosts());
                 if (resolved.production()) {
                     realTime.useInProduction();
                     StartChecks.resolveBindNames(resolved, realTime.names());
                 }
             }
-            if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
+            if (resolved.definitions().getFirst().kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkOwnServers(shape, resolved, sentinels);
             }
         } catch (RuntimeException e) {

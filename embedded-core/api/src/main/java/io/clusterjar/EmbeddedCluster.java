@@ -93,7 +93,7 @@ public final class EmbeddedCluster extends RedisDeployment {
             throw new ClusterjarException(master + " has no running replica. Restart one, or configure replicas = 1\n"
                     + internal().summary());
         }
-        return replicas.get(0);
+        return replicas.getFirst();
     }
 
     /** Returns the hash slot of a key, 0 to 16383. Hash tags are honoured. */

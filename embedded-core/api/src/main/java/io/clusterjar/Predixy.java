@@ -114,7 +114,7 @@ public final class Predixy extends ProxySpec {
                         ? new FileLookup(UserFile.of(root), true).find(UserFile.of(including), name)
                         : List.of();
         return found.size() == 1
-                ? Objects.requireNonNull(found.get(0).localPath(), "a path has a local path")
+                ? Objects.requireNonNull(found.getFirst().localPath(), "a path has a local path")
                 : including.resolveSibling(name);
     }
 
@@ -186,7 +186,7 @@ public final class Predixy extends ProxySpec {
         if (!sentinels.isEmpty()) {
             out.append("SentinelServerPool {\n").append(password).append("Sentinels ");
             out.append(quoted(
-                            sentinels.get(0).managedNode().definition().config().password()))
+                            sentinels.getFirst().managedNode().definition().config().password()))
                     .append(" {\n");
             seeds(deployment)
                     .forEach(sentinel -> out.append("+ ").append(sentinel).append('\n'));

@@ -176,7 +176,7 @@ public final class Twemproxy extends ProxySpec {
                             : changed.withListen(new Address(LOOPBACK, port == 0 ? 0 : port + all.size())));
         }
         Address stats = new Address(LOOPBACK, statsPort);
-        return NodeDefinition.ofProxy(name, all.get(0).listen(), new TwemproxyFactory(name, all, stats));
+        return NodeDefinition.ofProxy(name, all.getFirst().listen(), new TwemproxyFactory(name, all, stats));
     }
 
     /**

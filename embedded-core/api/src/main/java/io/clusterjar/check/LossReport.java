@@ -49,8 +49,8 @@ public record LossReport(int acknowledged, List<Loss> lost) {
     public Duration window() {
         return lost.isEmpty()
                 ? Duration.ZERO
-                : Duration.ofNanos(lost.get(lost.size() - 1).write().returnedNs()
-                        - lost.get(0).write().returnedNs());
+                : Duration.ofNanos(lost.getLast().write().returnedNs()
+                        - lost.getFirst().write().returnedNs());
     }
 
     /** {@return a violation if any loss is not excused, otherwise a pass} */
@@ -61,7 +61,7 @@ public record LossReport(int acknowledged, List<Loss> lost) {
         }
         return Verdict.violation(
                 violations.size() + " acknowledged writes were lost in violation of the loss contract (" + this
-                        + "); the first: " + violations.get(0).reason() + ":",
+                        + "); the first: " + violations.getFirst().reason() + ":",
                 violations.stream().limit(MAX_WITNESSES).map(Loss::write).toList());
     }
 
@@ -80,8 +80,8 @@ public record LossReport(int acknowledged, List<Loss> lost) {
                         java.util.Locale.ROOT,
                         ", %d unexcused, from %.3f s to %.3f s (%.3f s)",
                         inexcusable().size(),
-                        lost.get(0).write().returnedNs() / NANOS_PER_SECOND,
-                        lost.get(lost.size() - 1).write().returnedNs() / NANOS_PER_SECOND,
+                        lost.getFirst().write().returnedNs() / NANOS_PER_SECOND,
+                        lost.getLast().write().returnedNs() / NANOS_PER_SECOND,
                         window().toNanos() / NANOS_PER_SECOND);
     }
 }

@@ -107,7 +107,7 @@ public record Operation(
 
     /** {@return the first element of the result, or null if the result is empty} */
     public @Nullable String value() {
-        return result.isEmpty() ? null : result.get(0);
+        return result.isEmpty() ? null : result.getFirst();
     }
 
     /**
@@ -163,7 +163,7 @@ public record Operation(
                 line.append(" and ").append(result.size() - shown.size()).append(" more");
             }
         } else if (!result.isEmpty()) {
-            line.append(" -> \"").append(result.get(0)).append('"');
+            line.append(" -> \"").append(result.getFirst()).append('"');
         } else {
             line.append(kind.isWrite() ? " ok" : " -> (nil)");
         }

@@ -79,7 +79,7 @@ public final class SimulationResult {
         if (!passed()) {
             List<Throwable> errors = new ArrayList<>();
             Throwable cause =
-                    failures().isEmpty() ? null : failures().get(0).violation().orElse(null);
+                    failures().isEmpty() ? null : failures().getFirst().violation().orElse(null);
             AssertionError error = new AssertionError(report(failure -> timelines.write(failure, errors)), cause);
             errors.forEach(error::addSuppressed);
             throw error;

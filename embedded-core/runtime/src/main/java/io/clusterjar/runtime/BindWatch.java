@@ -74,7 +74,7 @@ final class BindWatch implements Runnable {
                     "cannot listen on " + address + ": the name does not resolve",
                     new UnknownHostException(address.host()));
         }
-        return address.host().indexOf(':') >= 0 ? address : new Address(known.get(0), address.port());
+        return address.host().indexOf(':') >= 0 ? address : new Address(known.getFirst(), address.port());
     }
 
     /** Returns true if no port can be bound at the host. It probes, because the text of a failure is localised. */

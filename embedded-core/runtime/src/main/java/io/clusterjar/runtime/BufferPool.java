@@ -27,7 +27,7 @@ final class BufferPool {
             return new byte[minimumBytes];
         }
         ArrayList<byte[]> pool = bySize.get(size);
-        return pool.isEmpty() ? new byte[SMALLEST_BYTES << size] : pool.remove(pool.size() - 1);
+        return pool.isEmpty() ? new byte[SMALLEST_BYTES << size] : pool.removeLast();
     }
 
     /** Returns a buffer to the pool. Ignores buffers of other sizes. */

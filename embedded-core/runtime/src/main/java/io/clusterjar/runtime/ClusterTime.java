@@ -376,7 +376,7 @@ public final class ClusterTime {
         if (!peers.isEmpty()) {
             throw new IllegalStateException(
                     "The clock cannot be " + operation + " while an external node (connected from "
-                            + peers.get(0) + ") is in the cluster, because that node runs in real time."
+                            + peers.getFirst() + ") is in the cluster, because that node runs in real time."
                             + " Reduce nodeTimeout for faster failovers");
         }
     }

@@ -64,7 +64,7 @@ final class FloatingPort extends LinkWatcher implements TcpListener.AcceptHandle
         this.floating = floating;
         this.address = address;
         this.clientEndpoint = clientEndpoint;
-        this.loop = runtime.loops().get(0);
+        this.loop = runtime.loops().getFirst();
         this.poller = Objects.requireNonNull(loop.poller);
         this.listener = TcpListener.open(poller, bound, this);
         runtime.network().watch(this);

@@ -103,7 +103,7 @@ final class HostNet implements Net {
     private Address nextLocal() {
         String name = listeners.isEmpty()
                 ? DEFAULT_HOST
-                : listeners.get(0).address().connectable().host();
+                : listeners.getFirst().address().connectable().host();
         int port = ephemeralPort;
         ephemeralPort = port == LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : port + 1;
         return new Address(name, port);

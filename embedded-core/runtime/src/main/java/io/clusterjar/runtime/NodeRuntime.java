@@ -180,7 +180,7 @@ public abstract class NodeRuntime implements AutoCloseable {
             throw new IllegalArgumentException("endpoint=" + endpoint + " is already in use");
         }
         network.powerOn(endpoint);
-        EventLoop leastLoaded = loops().get(0);
+        EventLoop leastLoaded = loops().getFirst();
         for (EventLoop loop : loops()) {
             loop.terminateFailed(); // otherwise a failure of the node's previous incarnation would stop the new one
             if (loop.hosts.size() < leastLoaded.hosts.size()) {
@@ -344,7 +344,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     }
 
     private void after(Duration delay, SkipPolicy policy, Runnable task) {
-        loops().get(0)
+        loops().getFirst()
                 .scheduleAtBase(time.nowNs() + TimeLimits.check("delay", delay).toNanos(), policy, task);
     }
 

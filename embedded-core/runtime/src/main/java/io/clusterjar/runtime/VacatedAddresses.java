@@ -35,7 +35,7 @@ public final class VacatedAddresses {
         reservePorts(address, endpoint, silent);
         if (silent) {
             ExternalEndpoint owner =
-                    new ExternalEndpoint(endpoint, runtime.loops().get(0));
+                    new ExternalEndpoint(endpoint, runtime.loops().getFirst());
             for (Address port : nodePorts(address, true)) {
                 runtime.registry().openClosed(port.connectable(), owner);
             }

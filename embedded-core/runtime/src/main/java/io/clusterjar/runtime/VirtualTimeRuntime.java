@@ -37,7 +37,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     public static final String BACKGROUND_SOURCE = "a network task or test timer";
 
     private final List<EventLoop> loops = List.of(new EventLoop(0, time(), null, this::taskFailed));
-    private final RunTrace trace = new RunTrace(loops.get(0));
+    private final RunTrace trace = new RunTrace(loops.getFirst());
     private final Thread owner = Thread.currentThread();
     private Runnable afterIteration = () -> {};
     private final SimThreads threads = new SimThreads(new ThreadRuntime());
@@ -94,7 +94,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
 
     /** Returns a rolling 64-bit hash of all events, for checking that two runs are identical. */
     public long traceHash() {
-        return loops.get(0).traceHash();
+        return loops.getFirst().traceHash();
     }
 
     /** Returns true if the thread that drives the run has been interrupted, which ends a run early. */
@@ -128,7 +128,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
      * Returns true if the owner thread may advance the clock, which it must not do from a task, callback or condition.
      */
     boolean canAdvance() {
-        return !evaluating && !loops.get(0).isInIteration();
+        return !evaluating && !loops.getFirst().isInIteration();
     }
 
     @Override
@@ -266,7 +266,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
             steps.run(this::killAll);
             steps.run(network()::shutdown);
             closed = true;
-            loops.get(0).drain(_ -> {});
+            loops.getFirst().drain(_ -> {});
             steps.rethrow();
         }
     }
@@ -286,7 +286,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     private final class ThreadRuntime implements SimThreadRuntime {
         @Override
         public NetworkLoop loop() {
-            return loops.get(0);
+            return loops.getFirst();
         }
 
         @Override

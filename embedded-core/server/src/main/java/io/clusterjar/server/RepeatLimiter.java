@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -16,7 +16,7 @@ final class RepeatLimiter {
     private static final Pattern LARGE_NUMBER = Pattern.compile("\\d{5,}");
 
     /** The time at which each line's bucket is full again. */
-    private final Map<String, Long> fullAtNs = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, Long> fullAtNs = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Takes a token of this line, or returns false if it has none. */
     synchronized boolean tryAcquire(String line, long nowNs) {
@@ -27,7 +27,7 @@ final class RepeatLimiter {
         }
         fullAtNs.put(key, nowNs + missingNs + REFILL_NS);
         if (fullAtNs.size() > MAX_LINES) {
-            fullAtNs.remove(fullAtNs.keySet().iterator().next());
+            fullAtNs.pollFirstEntry();
         }
         return true;
     }

@@ -65,7 +65,7 @@ public final class ChaosController {
         long found = cluster
                 ? deployment.nodes().stream()
                         .filter(node -> node.isMaster() && !node.slots().isEmpty())
-                        .map(node -> node.slots().get(0)) // a failed master and its successor count once
+                        .map(node -> node.slots().getFirst()) // a failed master and its successor count once
                         .distinct()
                         .count()
                 : deployment.nodes().stream()

@@ -72,7 +72,7 @@ final class ChaosRun implements Chaos {
 
     /** Returns the fault that represents this plan in the registry. */
     Fault registeredFault() {
-        return registered.get(registered.size() - 1);
+        return registered.getLast();
     }
 
     private void after(Duration delay, Runnable task) {

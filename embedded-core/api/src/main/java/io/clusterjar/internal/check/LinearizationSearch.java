@@ -105,7 +105,7 @@ public final class LinearizationSearch<S> {
             if (entry != tail && entry % 2 == 0) {
                 if (++tried > stepLimit) {
                     return Verdict.unknown("reached stepLimit=" + stepLimit + " at key "
-                            + operations.get(0).key() + " with " + operations.size() + " operations");
+                            + operations.getFirst().key() + " with " + operations.size() + " operations");
                 }
                 S after = model.step(state, operations.get(index));
                 if (after != null && linearize(index, after)) {

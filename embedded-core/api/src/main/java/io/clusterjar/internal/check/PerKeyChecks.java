@@ -95,7 +95,7 @@ public final class PerKeyChecks {
         Verdict result = Verdict.pass();
         for (List<Operation> operations : keys.values()) {
             Verdict verdict = check.apply(operations);
-            Operation other = unsupportedWrites.get(operations.get(0).key());
+            Operation other = unsupportedWrites.get(operations.getFirst().key());
             if (verdict.isViolation() && other != null) {
                 verdict = Verdict.unknown(
                         "the key was also modified by an operation that this checker does not support:\n  " + other);

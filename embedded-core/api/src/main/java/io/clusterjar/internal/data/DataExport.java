@@ -128,7 +128,7 @@ public final class DataExport {
                 .max(Comparator.comparing((ManagedNode node) -> node.status().linkUp())
                         .thenComparingLong(node -> node.status().offset()));
         if (best.isEmpty() && !running.isEmpty()) {
-            throw new FixtureException(running.get(0).name() + " has no keys and is not in sync with its master");
+            throw new FixtureException(running.getFirst().name() + " has no keys and is not in sync with its master");
         }
         return best;
     }

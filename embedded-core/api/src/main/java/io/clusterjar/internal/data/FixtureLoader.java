@@ -62,7 +62,7 @@ final class FixtureLoader implements DataLoader {
     }
 
     private static boolean isEmbedded(List<ManagedNode> nodes) {
-        return nodes.get(0).kind() == NodeDefinition.Kind.REDIS;
+        return nodes.getFirst().kind() == NodeDefinition.Kind.REDIS;
     }
 
     /** Returns true if the node has loaded data from its files, or has saved that it has none. */
@@ -126,7 +126,7 @@ final class FixtureLoader implements DataLoader {
                 members.forEach(node -> imports.put(node, node.redisNode().beginImport()));
                 groups.add(members.stream().map(imports::get).toList());
             }
-            NodeEnvironment env = nodes.get(0).redisNode().data().env();
+            NodeEnvironment env = nodes.getFirst().redisNode().data().env();
             List<List<RdbVisitor>> visitors = groups.stream()
                     .map(group -> group.stream().map(DataImport::visitor).toList())
                     .toList();
@@ -208,7 +208,7 @@ final class FixtureLoader implements DataLoader {
 
     private void restoreEmbedded(Launcher launcher) {
         List<ManagedNode> nodes = Shards.dataNodes(launcher.nodes());
-        long nowMs = nodes.get(0).redisNode().data().env().clock().nowMs();
+        long nowMs = nodes.getFirst().redisNode().data().env().clock().nowMs();
         try {
             restore(launcher, nowMs, this::embeddedWriter);
         } finally {

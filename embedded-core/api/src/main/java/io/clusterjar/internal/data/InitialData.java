@@ -50,7 +50,7 @@ public record InitialData(UserFile location) implements DataLoader.Source {
                 .filter(name -> name.endsWith(".manifest") && !name.startsWith("temp-") && !name.startsWith("._"))
                 .toList();
         if (manifests.size() == 1) {
-            return directory.child(manifests.get(0));
+            return directory.child(manifests.getFirst());
         } else if (manifests.isEmpty() && names.contains(DEFAULT_AOF_DIRECTORY)) {
             return manifestIn(directory.child(DEFAULT_AOF_DIRECTORY));
         }

@@ -25,7 +25,7 @@ final class Shards {
     static Shards of(List<ManagedNode> nodes) {
         return new Shards(
                 dataNodes(nodes).stream().filter(node -> node.status().master()).toList(),
-                nodes.get(0)
+                nodes.getFirst()
                         .initialParameter(ConfigKey.CLUSTER_ENABLED.configName())
                         .equals("yes"));
     }

@@ -162,7 +162,7 @@ public final class ClusterTopology extends DeploymentTopology {
             return false;
         }
         List<Server> running = deployment.runningNodes();
-        ManagedNode observer = running.get(0).managedNode();
+        ManagedNode observer = running.getFirst().managedNode();
         boolean ownsSlots = owner.slots().stream()
                 .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
                 .anyMatch(slot ->

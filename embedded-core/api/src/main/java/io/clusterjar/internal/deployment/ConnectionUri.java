@@ -17,7 +17,7 @@ final class ConnectionUri {
         List<EndpointRecord> endpoints = deployment.stableEndpoints();
         Address address = endpoints.isEmpty()
                 ? node.clientAddress()
-                : endpoints.get(0).floating().address();
+                : endpoints.getFirst().floating().address();
         return scheme(deployment) + "://" + userInfo(deployment) + address.toBracketedString();
     }
 

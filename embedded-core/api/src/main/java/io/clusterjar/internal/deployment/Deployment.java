@@ -226,7 +226,7 @@ public final class Deployment {
                 .toList();
         String problem = owners.isEmpty()
                 ? "not assigned to any node"
-                : "owned by " + owners.get(0) + ", a node outside this deployment";
+                : "owned by " + owners.getFirst() + ", a node outside this deployment";
         return owners.stream()
                 .flatMap(owner -> serverRegistry.nodeAt(owner).stream())
                 .findFirst()
@@ -252,11 +252,11 @@ public final class Deployment {
 
     /** Returns what the first node has taken from the user's configuration and ACL files. */
     public ImportedFiles imported() {
-        return launcher.nodes().get(0).definition().config().imported();
+        return launcher.nodes().getFirst().definition().config().imported();
     }
 
     public NodeEngine engine() {
-        return switch (launcher.nodes().get(0).kind()) {
+        return switch (launcher.nodes().getFirst().kind()) {
             case PROCESS -> NodeEngine.PROCESS;
             case EXTERNAL -> NodeEngine.EXTERNAL;
             default -> NodeEngine.EMBEDDED;
@@ -270,7 +270,7 @@ public final class Deployment {
 
     public boolean usesTls() {
         return launcher.runtime().followsRealTime()
-                && launcher.nodes().get(0).initialParameter("port").equals("0");
+                && launcher.nodes().getFirst().initialParameter("port").equals("0");
     }
 
     /** Throws {@link EngineLimitException} unless the nodes are embedded. */

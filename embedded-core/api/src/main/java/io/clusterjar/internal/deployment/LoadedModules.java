@@ -13,7 +13,7 @@ public final class LoadedModules {
     private final ServerConfig config;
 
     public LoadedModules(Deployment deployment) {
-        config = deployment.launcher().nodes().get(0).definition().config();
+        config = deployment.launcher().nodes().getFirst().definition().config();
     }
 
     public List<RedisModule> constants() {

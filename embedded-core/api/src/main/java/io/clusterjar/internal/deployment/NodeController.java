@@ -324,7 +324,7 @@ public final class NodeController implements Resettable {
 
     private static void throwFirst(List<RuntimeException> failures) {
         if (!failures.isEmpty()) {
-            RuntimeException first = failures.remove(0);
+            RuntimeException first = failures.removeFirst();
             failures.forEach(first::addSuppressed);
             throw first;
         }

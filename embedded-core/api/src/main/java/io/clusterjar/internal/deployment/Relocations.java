@@ -114,7 +114,7 @@ public final class Relocations {
                     .toList();
             changeAddresses.run();
             Fault registered = register(nodes, value);
-            controller.note(nodes.get(0), value.toString());
+            controller.note(nodes.getFirst(), value.toString());
             controller.startAll(starting);
             return registered;
         });
@@ -163,7 +163,7 @@ public final class Relocations {
         };
         Runnable awaitHealed =
                 () -> launcher.query(() -> List.copyOf(restarted)).forEach(controller::awaitLoaded);
-        return new NodeFault(faults, value, nodes.get(0), heal, awaitHealed).inject(() -> {});
+        return new NodeFault(faults, value, nodes.getFirst(), heal, awaitHealed).inject(() -> {});
     }
 
     /** Stops a node with its data saved, and returns the address that it leaves. */

@@ -37,7 +37,7 @@ public final class SentinelTopology extends DeploymentTopology {
 
     @Override
     public String uri() {
-        return ConnectionUri.ofSentinels(deployment, sentinels, names.get(0));
+        return ConnectionUri.ofSentinels(deployment, sentinels, names.getFirst());
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class SentinelTopology extends DeploymentTopology {
 
     @Override
     public @Nullable Server masterOfSlotOrNull(int slot) {
-        return masterOrNull(names.get(0));
+        return masterOrNull(names.getFirst());
     }
 
     @Override

@@ -170,7 +170,7 @@ public final class FaultInjector {
                 if (to.isEmpty()) {
                     return null;
                 }
-                resolved = resolved.with(redirect, to.get(0).name());
+                resolved = resolved.with(redirect, to.getFirst().name());
             }
         }
         if (fault.has("client")) {
@@ -227,7 +227,7 @@ public final class FaultInjector {
             parts.forEach(Fault::close);
             throw e;
         }
-        return parts.isEmpty() ? null : parts.size() == 1 ? parts.get(0) : CompoundFault.of(fault, parts);
+        return parts.isEmpty() ? null : parts.size() == 1 ? parts.getFirst() : CompoundFault.of(fault, parts);
     }
 
     private List<Server> nodesBesideInstances(FaultValue fault, Predicate<Server> filter) {
@@ -281,7 +281,7 @@ public final class FaultInjector {
         FaultValue resolved = fault.with("node", namesOf(first), "swapWith", namesOf(second));
         Supplier<Fault> swap = () -> deployment.nodeController().relocations().swap(first, second, resolved);
         return step
-                ? NodeFaults.restartStep(first.get(0), resolved, true, () -> {
+                ? NodeFaults.restartStep(first.getFirst(), resolved, true, () -> {
                     var unused = swap.get();
                 })
                 : swap.get();

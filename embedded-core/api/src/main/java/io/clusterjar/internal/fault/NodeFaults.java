@@ -53,7 +53,7 @@ public final class NodeFaults {
     private static Server successor(Server node, FaultValue fault) {
         return new Targets(node.deployment(), false)
                 .servers(fault.selector("successor"))
-                .get(0);
+                .getFirst();
     }
 
     private static Fault toggle(Server node, FaultValue fault, String feature, Consumer<Boolean> toggle) {

@@ -160,8 +160,8 @@ final class Analysis {
 
     private Duplicate duplicateOf(List<RecordedRequest> attempts) {
         return new Duplicate(
-                ClientRequest.of(attempts.get(0), startNs),
-                ClientRequest.of(attempts.get(attempts.size() - 1), startNs),
+                ClientRequest.of(attempts.getFirst(), startNs),
+                ClientRequest.of(attempts.getLast(), startNs),
                 attempts.size());
     }
 

@@ -29,7 +29,7 @@ public record ClientRequest(
     static ClientRequest of(RecordedRequest request, long startNs) {
         List<RecordedRequest.Arg> all = request.args();
         String command =
-                FindingText.command(request.command().isEmpty() ? FindingText.of(all.get(0)) : request.command());
+                FindingText.command(request.command().isEmpty() ? FindingText.of(all.getFirst()) : request.command());
         int first = Math.min(all.size(), request.command().indexOf('|') < 0 ? 1 : 2);
         RecordedRequest.Key key = request.key();
         return new ClientRequest(

@@ -65,12 +65,12 @@ final class EvictedRetries {
                 .sorted(Comparator.comparingLong(RecordedRequest::atNs))
                 .toList();
         Set<Execution> listed = new HashSet<>();
-        found.forEach(attempts -> listed.add(Execution.of(attempts.get(0))));
+        found.forEach(attempts -> listed.add(Execution.of(attempts.getFirst())));
         Set<Execution> replaced = new HashSet<>();
         List<List<RecordedRequest>> all = new ArrayList<>();
         for (List<RecordedRequest> attempts : DuplicateSearch.find(searched, survives, lastRecoveryNs)) {
             List<Execution> executions = attempts.stream().map(Execution::of).toList();
-            if (listed.add(executions.get(0))) {
+            if (listed.add(executions.getFirst())) {
                 replaced.addAll(executions);
                 all.add(executions.stream()
                         .map(execution -> Objects.requireNonNull(requests.get(execution)))
@@ -78,7 +78,7 @@ final class EvictedRetries {
             }
         }
         found.stream()
-                .filter(attempts -> !replaced.contains(Execution.of(attempts.get(0))))
+                .filter(attempts -> !replaced.contains(Execution.of(attempts.getFirst())))
                 .forEach(all::add);
         return all;
     }

@@ -145,7 +145,7 @@ public final class LossAudit {
 
     private String whyUnexplained(Operation operation, List<RecordedRequest> executions) {
         if (!executions.isEmpty()) {
-            return executions.get(0).node() + " executed it, and no failover, restart or migration discarded it";
+            return executions.getFirst().node() + " executed it, and no failover, restart or migration discarded it";
         }
         return mayBeEvicted(operation)
                 ? "it is older than the last 64 MB of writes and has no receipt; record a Receipt with each write"

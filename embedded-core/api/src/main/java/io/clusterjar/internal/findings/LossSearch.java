@@ -173,7 +173,7 @@ final class LossSearch {
         long promotedNs = Long.MIN_VALUE;
         Lineage.Term term = master.copies.isEmpty()
                 ? null
-                : lineage.term(master.copies.get(0).term());
+                : lineage.term(master.copies.getFirst().term());
         for (;
                 term != null && term.node().equals(master.node.name());
                 term = lineage.term(term.parent().term())) {

@@ -103,6 +103,6 @@ final class WriteTrail {
     long lastStepNs() {
         return steps.isEmpty()
                 ? Long.MIN_VALUE
-                : steps.get(steps.size() - 1).move.atNs();
+                : steps.getLast().move.atNs();
     }
 }

@@ -16,7 +16,7 @@ public interface DataLoader {
     /** Opens the initial data of a deployment, if it has any. */
     static DataLoader of(LaunchSpec spec) {
         Source source = spec.initialData();
-        return source == null ? NONE : source.open(spec.definitions().get(0).config());
+        return source == null ? NONE : source.open(spec.definitions().getFirst().config());
     }
 
     /**

@@ -50,7 +50,7 @@ public record DeploymentRecord(String directory, String description, List<Intege
 
         /** Returns the group's first master that was running, or else the first that was down. */
         static int lastMaster(List<Integer> group, List<SavedRole> roles) {
-            int down = group.get(0);
+            int down = group.getFirst();
             boolean found = false;
             for (int node : group) {
                 SavedRole role = node < roles.size() ? roles.get(node) : new SavedRole(null, true);

@@ -115,7 +115,7 @@ public final class HostFiles {
                         + " starts with only the default user. ACL SAVE creates the file.");
             }
         }
-        NodeDefinition first = definitions.get(0);
+        NodeDefinition first = definitions.getFirst();
         if (directory.isPresent()) {
             warnings.addAll(misplacedIn(directory.get(), first, aclFiles));
         }

@@ -125,7 +125,7 @@ public final class InProcessConnections implements AutoCloseable {
     public void pipeline(ManagedNode node, Duration timeout, List<byte[][]> requests, List<RespValue> replies) {
         try {
             InProcessStream link = launcher.lifecycle().callOnNode(node, () -> {
-                RespValue first = sendNow(node, requests.get(0));
+                RespValue first = sendNow(node, requests.getFirst());
                 if (first != null) {
                     replies.add(first);
                 }
@@ -159,7 +159,7 @@ public final class InProcessConnections implements AutoCloseable {
     }
 
     private static boolean endsWithError(List<RespValue> replies) {
-        return !replies.isEmpty() && replies.get(replies.size() - 1) instanceof RespValue.ErrorReply;
+        return !replies.isEmpty() && replies.getLast() instanceof RespValue.ErrorReply;
     }
 
     /**

@@ -74,7 +74,7 @@ public record LaunchSpec(
      */
     public LaunchSpec onFreePorts(ClusterLayout shape) {
         ServerConfig master = configForAddedNodes();
-        ServerConfig replica = definitions.get(definitions.size() - 1).config().copy();
+        ServerConfig replica = definitions.getLast().config().copy();
         replica.set(ConfigKey.CLUSTER_PORT, 0);
         List<NodeDefinition> all = new ArrayList<>();
         for (int i = 0; i < shape.nodes(); i++) {
@@ -93,14 +93,14 @@ public record LaunchSpec(
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */
     ServerConfig configForAddedNodes() {
-        ServerConfig config = definitions.get(0).config().copy();
+        ServerConfig config = definitions.getFirst().config().copy();
         config.set(ConfigKey.CLUSTER_PORT, 0);
         return config;
     }
 
     /** Returns the first port after the Redis nodes' consecutive ports that none of {@code nodes} has, or else 0. */
     int portForAddedNode(List<ManagedNode> nodes) {
-        int first = definitions.get(0).address().port();
+        int first = definitions.getFirst().address().port();
         int next = first;
         for (NodeDefinition definition : definitions) {
             if (definition.kind() == NodeDefinition.Kind.REDIS

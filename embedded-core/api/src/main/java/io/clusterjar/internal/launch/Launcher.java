@@ -139,7 +139,7 @@ public final class Launcher implements AutoCloseable {
 
     /** Returns the first node's initial password, or an empty string. */
     public String password() {
-        return spec.definitions().get(0).config().password();
+        return spec.definitions().getFirst().config().password();
     }
 
     boolean hasOpenBus() {
@@ -266,7 +266,7 @@ public final class Launcher implements AutoCloseable {
         return runtime.callAtSafepoint(() -> {
             ManagedNode node = createAddedNode(roster.nextIndex());
             try {
-                node.version().setProfile((master == null ? nodes().get(0) : master).profile());
+                node.version().setProfile((master == null ? nodes().getFirst() : master).profile());
                 node.deleteFiles(); // a previous deployment may have left files under this name
                 launchAdded(node);
                 if (master != null) {

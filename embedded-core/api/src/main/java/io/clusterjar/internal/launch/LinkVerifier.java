@@ -68,7 +68,7 @@ public final class LinkVerifier {
                         .ifPresent(master -> verifyProcess(node, master));
             }
         }
-        if (hasSentinels || (!nodes.isEmpty() && isInCluster(nodes.get(0)))) {
+        if (hasSentinels || (!nodes.isEmpty() && isInCluster(nodes.getFirst()))) {
             verifyOtherRoles(nodes, hasSentinels);
         }
     }

@@ -113,7 +113,7 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
     /** Returns true if protected mode refuses the clients that connect to this host of the machine. */
     public boolean isProtectedAt(String host) {
         return config.localHosts().contains(host)
-                && !new Address(config.localHosts().covering(host).get(0), 0).isLoopback()
+                && !new Address(config.localHosts().covering(host).getFirst(), 0).isLoopback()
                 && config.flag(ConfigKey.PROTECTED_MODE)
                 && DefaultUser.isNoPass(config);
     }

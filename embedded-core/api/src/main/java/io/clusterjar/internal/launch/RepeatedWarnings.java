@@ -1,7 +1,7 @@
 package io.clusterjar.internal.launch;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,7 +20,7 @@ final class RepeatedWarnings {
 
     private record Seen(int count, long lastNs) {}
 
-    private final Map<String, Seen> counts = new LinkedHashMap<>();
+    private final SequencedMap<String, Seen> counts = new LinkedHashMap<>();
     private int resets;
 
     /**
@@ -40,7 +40,7 @@ final class RepeatedWarnings {
                 before == null || nowNs - before.lastNs() >= QUIET_NS ? 1 : Math.min(before.count(), MAX_REPEATS) + 1;
         counts.put(kind, new Seen(count, nowNs));
         if (counts.size() > MAX_KINDS) {
-            counts.remove(counts.keySet().iterator().next());
+            counts.pollFirstEntry();
         }
         return count;
     }

@@ -146,7 +146,7 @@ public final class RequestRuleRegistry {
         String command = PLANE + request.command().toUpperCase(Locale.ROOT).replace('|', ' ');
         return request.keys().isEmpty() || request.hidesArguments()
                 ? command
-                : command + " " + Bytes.text(request.keys().get(0));
+                : command + " " + Bytes.text(request.keys().getFirst());
     }
 
     /**

@@ -64,7 +64,7 @@ public final class ControlPlane implements DeploymentListener, Resettable {
 
     /** Returns the node that the control plane regards as the master of a standalone deployment. */
     public ManagedNode master() {
-        return group == null ? launcher.nodes().get(0) : group.master();
+        return group == null ? launcher.nodes().getFirst() : group.master();
     }
 
     /** Returns the master at the start or after the last reset. Thread-safe. */
@@ -113,7 +113,7 @@ public final class ControlPlane implements DeploymentListener, Resettable {
     private static void followMaster(ReplicationGroup group) {
         List<ManagedNode> masters = group.availableMasters();
         if (!masters.isEmpty() && !masters.contains(group.master())) {
-            group.setMaster(masters.get(0));
+            group.setMaster(masters.getFirst());
         }
     }
 

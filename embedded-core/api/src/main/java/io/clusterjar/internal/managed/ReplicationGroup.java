@@ -30,7 +30,7 @@ final class ReplicationGroup {
         return launcher.nodes().stream()
                 .filter(node -> node.startRole().isMaster())
                 .findFirst()
-                .orElse(launcher.nodes().get(0));
+                .orElse(launcher.nodes().getFirst());
     }
 
     /** Assumes the configured roles. The deployment then waits until all replicas are in sync. */

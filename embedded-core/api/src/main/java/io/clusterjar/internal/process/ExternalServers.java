@@ -99,7 +99,7 @@ public final class ExternalServers {
                             + ", but the external servers are " + groups);
         }
         List<Address> all = Stream.concat(
-                        groups.stream().map(group -> group.get(0)),
+                        groups.stream().map(group -> group.getFirst()),
                         groups.stream().flatMap(group -> group.stream().skip(1)))
                 .toList();
         for (Address server : all) {
@@ -180,7 +180,7 @@ public final class ExternalServers {
     }
 
     private static int firstSlot(ClusterNodesEntry node) {
-        return node.slots().isEmpty() ? Slots.COUNT : node.slots().get(0).first();
+        return node.slots().isEmpty() ? Slots.COUNT : node.slots().getFirst().first();
     }
 
     /** Returns the master of {@code server}'s replication group, followed by its replicas. */
@@ -281,7 +281,7 @@ public final class ExternalServers {
         if (!required.users().isEmpty()) {
             throw new ExternalServerException(
                     Reason.SETTINGS,
-                    "The test needs user=" + required.users().get(0).split(" ", 2)[0] + " on " + server);
+                    "The test needs user=" + required.users().getFirst().split(" ", 2)[0] + " on " + server);
         }
     }
 

@@ -85,7 +85,7 @@ public final class ProcessExport {
         for (SocketConnection connection : connections) {
             payloads.add(bytes(connection.call("FUNCTION", "DUMP")));
         }
-        PayloadRdbWriter writer = new PayloadRdbWriter(sink, payloads.get(0));
+        PayloadRdbWriter writer = new PayloadRdbWriter(sink, payloads.getFirst());
         Set<String> names = new HashSet<>();
         for (int i = 0; i < payloads.size(); i++) {
             boolean isWritten = i == 0;

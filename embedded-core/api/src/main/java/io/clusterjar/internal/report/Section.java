@@ -52,7 +52,7 @@ public record Section(String heading, String summary, List<Item> items, int weig
         }
         List<Integer> ranking = ranking();
         if (shown == 0) {
-            String first = String.join(" ", items.get(ranking.get(0)).lines).replaceAll(" +", " ");
+            String first = String.join(" ", items.get(ranking.getFirst()).lines).replaceAll(" +", " ");
             return List.of(
                     ReportText.line(items.size() == 1 ? heading + ": " + first : summary + ", such as " + first));
         }

@@ -96,7 +96,7 @@ public final class HeldMigration implements Resettable {
                 ActiveFault.Kind.MIGRATION,
                 target.name(),
                 "slot",
-                slots.get(0),
+                slots.getFirst(),
                 "count",
                 slots.size(),
                 "atomic",

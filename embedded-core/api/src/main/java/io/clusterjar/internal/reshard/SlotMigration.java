@@ -58,7 +58,7 @@ public final class SlotMigration {
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials. */
     public static byte[][] migrateCommand(Server target, List<byte[]> keys) {
-        return migrateCommands(target, List.of(keys)).get(0);
+        return migrateCommands(target, List.of(keys)).getFirst();
     }
 
     /** Returns a {@link #migrateCommand} for each batch of keys. */

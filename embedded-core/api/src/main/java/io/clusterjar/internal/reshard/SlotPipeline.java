@@ -56,8 +56,8 @@ final class SlotPipeline {
         this.cluster = cluster;
         this.links = links;
         this.moves = moves;
-        this.source = cluster.masterOfSlot(moves.get(0).slot());
-        this.target = moves.get(0).target();
+        this.source = cluster.masterOfSlot(moves.getFirst().slot());
+        this.target = moves.getFirst().target();
     }
 
     long keys() {

@@ -23,7 +23,7 @@ public final class AnnouncedAddresses {
     /** Runs all checks for a deployment that is about to start. */
     public static void check(ClusterLayout shape, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
         if (shape.nodes() > 1) {
-            checkNodes(launch.name(), launch.definitions().get(0));
+            checkNodes(launch.name(), launch.definitions().getFirst());
             checkClosedBus(launch);
         }
         if (sentinels != null) {
@@ -45,7 +45,7 @@ public final class AnnouncedAddresses {
 
     /** Logs a warning if cluster nodes with a wildcard announce another machine, which cannot forward a closed bus. */
     private static void checkClosedBus(LaunchSpec launch) {
-        NodeDefinition node = launch.definitions().get(0);
+        NodeDefinition node = launch.definitions().getFirst();
         ServerConfig config = node.config();
         String host = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
         if (config.localHosts().isKnown()

@@ -102,7 +102,7 @@ final class ConfigFile {
     @Nullable
     UserFile find(Directive directive) {
         List<UserFile> found = lookup.find(directive.file(), directive.utf8Argument(0));
-        return found.isEmpty() ? null : found.get(0);
+        return found.isEmpty() ? null : found.getFirst();
     }
 
     /** Reads a text file. Refuses a pipe or device, because reading it could block. */

@@ -51,7 +51,7 @@ public final class MachineAddresses {
         if (launch.production() || named.isEmpty()) {
             return launch;
         }
-        ServerConfig nodes = launch.definitions().get(0).config();
+        ServerConfig nodes = launch.definitions().getFirst().config();
         named.add(nodes.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
         named.add(nodes.text(ConfigKey.REPLICA_ANNOUNCE_IP));
         named.add(sentinels == null ? "" : sentinels.shape().option("announce-ip"));

@@ -301,7 +301,7 @@ public final class NodeSettings {
                 return;
             }
             while (roles.size() > 1 + shape.replicasPerMaster()) {
-                String unused = roles.remove(roles.size() - 1).nodeFiles().name()
+                String unused = roles.removeLast().nodeFiles().name()
                         + " (the deployment has no replica for this file)";
                 config.imported(config.imported().withOverridden(List.of(unused)));
             }
@@ -328,7 +328,7 @@ public final class NodeSettings {
         /** Rejects files that give every replica the value with which it is never promoted. */
         private void requireCandidate(ConfigKey key, String never) {
             List<Resolved> replicas = roles.subList(roles.size() > 1 ? 1 : 0, roles.size());
-            Directive line = replicas.get(0).nodeFiles().withValue(key, never);
+            Directive line = replicas.getFirst().nodeFiles().withValue(key, never);
             if (line != null
                     && !parameters.sets(key)
                     && replicas.stream().allMatch(role -> role.nodeFiles().withValue(key, never) != null)) {

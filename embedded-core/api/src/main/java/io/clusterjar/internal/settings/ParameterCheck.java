@@ -202,7 +202,7 @@ final class ParameterCheck implements RedisConfParser.Host {
                 .filter(directive -> Arrays.asList(keys).contains(config.find(directive.name())))
                 .map(Directive::line)
                 .toList();
-        return lines.get(lines.size() - 1).error(reason);
+        return lines.getLast().error(reason);
     }
 
     @Override

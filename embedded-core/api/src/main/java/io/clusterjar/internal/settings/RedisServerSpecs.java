@@ -145,7 +145,7 @@ public final class RedisServerSpecs {
         ExternalData data = configuredData != null
                 ? configuredData
                 : SystemSettings.findEnum(NodeEngine.EXTERNAL_DATA_PROPERTY, ExternalData.REFUSE);
-        ServerConfig config = planned.definitions().get(0).config().copy();
+        ServerConfig config = planned.definitions().getFirst().config().copy();
         String password = SystemSettings.find(NodeEngine.EXTERNAL_PASSWORD_PROPERTY);
         if (password != null) {
             config.set(ConfigKey.REQUIREPASS.configName(), password);
@@ -198,7 +198,7 @@ public final class RedisServerSpecs {
     /** Rejects options that real servers do not support. */
     public static void requireSupported(
             NodeEngine engine, LaunchSpec launch, ClusterLayout shape, boolean hasSentinels) {
-        ServerConfig config = launch.definitions().get(0).config();
+        ServerConfig config = launch.definitions().getFirst().config();
         Map<String, Boolean> features = new LinkedHashMap<>();
         features.put("sentinels", hasSentinels);
         features.put("tls()", config.number(ConfigKey.PORT) == 0);

@@ -77,6 +77,6 @@ public record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<
 
     @Override
     public String toString() {
-        return "sentinels=" + ports.size() + " quorum=" + shape.quorums().get(0);
+        return "sentinels=" + ports.size() + " quorum=" + shape.quorums().getFirst();
     }
 }

@@ -40,7 +40,7 @@ public final class StartChecks {
 
     /** Warns of skipped modules. A production node reports those with its ignored parameters. */
     public static void warnOfDroppedDirectives(LaunchSpec launch) {
-        ServerConfig config = launch.definitions().get(0).config();
+        ServerConfig config = launch.definitions().getFirst().config();
         if (!launch.production()) {
             config.skippedModuleDirectives()
                     .forEach(directive -> LazyLogger.of(StartChecks.class)
@@ -57,7 +57,7 @@ public final class StartChecks {
     /** Looks up the host names in {@code bind} on the starting thread, so that no event loop waits for them. */
     public static void resolveBindNames(LaunchSpec launch, NameResolver names) {
         for (String entry :
-                launch.definitions().get(0).config().text(ConfigKey.BIND).split(" ")) {
+                launch.definitions().getFirst().config().text(ConfigKey.BIND).split(" ")) {
             String host = entry.startsWith("-") ? entry.substring(1) : entry;
             try {
                 if (!host.isEmpty() && !host.contains("*")) {
@@ -75,7 +75,7 @@ public final class StartChecks {
         for (String warning : files.warnings(launch.definitions())) {
             LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": " + warning);
         }
-        NodeDefinition first = launch.definitions().get(0);
+        NodeDefinition first = launch.definitions().getFirst();
         if (hasReplicas && first.config().text(ConfigKey.MASTERAUTH).isEmpty()) {
             byte[] aclFile = files.readAclFile(first);
             if (aclFile != null

@@ -196,7 +196,7 @@ public final class AsciiTimeline {
         if (!hasTargetNode(event.kind()) || rows.isEmpty()) {
             return null;
         }
-        Row last = rows.get(rows.size() - 1);
+        Row last = rows.getLast();
         boolean same = last.first.kind() == event.kind()
                 && last.lanes.equals(event.lane() == null ? Set.of() : Set.of(event.lane()))
                 && event.atNs() - last.first.atNs() <= MERGE_NS;

@@ -105,7 +105,7 @@ public final class StateDirectory {
                 .filter(file -> name == null || name.equals(file.name()))
                 .toList();
         if (matches.size() == 1) {
-            return matches.get(0);
+            return matches.getFirst();
         }
         String choices = running.stream().map(StateFile::toString).collect(Collectors.joining(", "));
         if (!matches.isEmpty()) {

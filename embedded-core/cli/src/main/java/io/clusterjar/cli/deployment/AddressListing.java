@@ -67,16 +67,16 @@ public final class AddressListing {
      */
     public static String redisCli(RedisDeployment deployment, boolean login) {
         List<ServerNode> servers = servers(deployment);
-        ServerNode last = servers.get(servers.size() - 1);
+        ServerNode last = servers.getLast();
         ServerNode target = last instanceof ProxyNode
                 ? last
                 : servers.stream()
                         .filter(SentinelNode.class::isInstance)
                         .findFirst()
-                        .orElse(servers.get(0));
+                        .orElse(servers.getFirst());
         List<StableEndpoint> endpoints = deployment.stableEndpoints();
         int port = target instanceof ClusterNode && !endpoints.isEmpty()
-                ? endpoints.get(0).port()
+                ? endpoints.getFirst().port()
                 : target.port();
         return redisCli(deployment, target, port, login);
     }

@@ -109,7 +109,7 @@ final class CertificatesCommand implements Callable<Integer> {
         Map<Path, List<String>> holders = new LinkedHashMap<>();
         for (String machine : machines) {
             List<String> hosts = CertificateHosts.parse(machine);
-            add(holders, site.machine(CertificateHosts.directoryName(hosts.get(0))), hosts);
+            add(holders, site.machine(CertificateHosts.directoryName(hosts.getFirst())), hosts);
         }
         for (String client : clients) {
             if (!client.matches("[A-Za-z0-9]([A-Za-z0-9._-]{0,62}[A-Za-z0-9])?")) {

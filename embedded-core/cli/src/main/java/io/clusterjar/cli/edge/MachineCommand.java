@@ -125,7 +125,7 @@ final class MachineCommand implements Callable<Integer> {
     public Integer call() {
         String peer = spec.positionalParameters().isEmpty()
                 ? ""
-                : spec.positionalParameters().get(0).getValue();
+                : spec.positionalParameters().getFirst().getValue();
         OptionSpec json = spec.findOption("--json");
         return json != null && json.<Boolean>getValue()
                 ? JsonFailure.reporting(context, "machine", peer, () -> run(peer, true))

@@ -117,7 +117,7 @@ final class SiteCertificates {
 
     private static X509Certificate read(Path file) {
         try {
-            return Pem.certificates(file).get(0);
+            return Pem.certificates(file).getFirst();
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandException(
                     "Cannot read " + file + ": " + e + ". Delete its directory, and issue it again", e);
@@ -166,7 +166,7 @@ final class SiteCertificates {
         if (isClient(holder)) {
             replace(holder.resolve("client.p12"), store(own));
         }
-        replace(certificateIn(holder), ascii(Pem.text(own.chain().get(0))));
+        replace(certificateIn(holder), ascii(Pem.text(own.chain().getFirst())));
     }
 
     /** Returns a PKCS12 file that Java clients can use as both their key store and their trust store. */

@@ -66,7 +66,7 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
                 "Sentinel:",
                 AddressListing.redisCli(
                         redis,
-                        redis.sentinels().get(0),
+                        redis.sentinels().getFirst(),
                         !redis.sentinelPassword().isEmpty()));
     }
 

@@ -22,7 +22,7 @@ final class CommandEnvironment {
         environment.put("CLUSTERJAR_TOKEN", server.token());
         environment.remove("CLUSTERJAR_NAME"); // a nested 'up' would claim the same name
         ConnectionInfo connection = ConnectionInfo.of(deployment);
-        SeedAddress first = connection.seeds().get(0);
+        SeedAddress first = connection.seeds().getFirst();
         Map<String, String> variables = Map.of(
                 "REDIS_URL", deployment.uri(),
                 "REDIS_HOST", first.host(),

@@ -32,14 +32,14 @@ public record ClockChange(
                     Code.of("#.clock().speed($);", speed)));
         }
         if (frozen != null && frozen) {
-            steps.add(0, new Forms("Freeze the clock", Quoting.cli("clock", "freeze"), Code.of("#.clock().freeze();")));
+            steps.addFirst(new Forms("Freeze the clock", Quoting.cli("clock", "freeze"), Code.of("#.clock().freeze();")));
         } else if (frozen != null) {
             steps.add(new Forms(
                     "Unfreeze the clock", Quoting.cli("clock", "unfreeze"), Code.of("#.clock().unfreeze();")));
         }
         return new Forms(
                 steps.stream().map(Forms::description).collect(Collectors.joining(". ")),
-                steps.size() == 1 ? steps.get(0).cli() : Json.cli("PUT", "/v1/clock", this),
+                steps.size() == 1 ? steps.getFirst().cli() : Json.cli("PUT", "/v1/clock", this),
                 steps.stream().flatMap(step -> step.java().stream()).toList());
     }
 

@@ -57,7 +57,7 @@ public record Shard(By by, Object value, boolean implied) {
         List<String> names = topology.masterNames();
         if (!names.isEmpty()) {
             Optional<String> name =
-                    names.size() == 1 ? Optional.of(names.get(0)) : node.flatMap(topology::masterNameOf);
+                    names.size() == 1 ? Optional.of(names.getFirst()) : node.flatMap(topology::masterNameOf);
             return new Shard(By.NAME, name.orElseThrow(() -> ApiException.missing("masterName")), true);
         }
         int slot = !topology.hasSlots()

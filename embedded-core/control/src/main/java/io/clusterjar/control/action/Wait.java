@@ -51,8 +51,8 @@ public record Wait(
         if (condition == WaitCondition.SUSPECTED) {
             return await.plus(
                     ".until($, () -> #.nodes().stream().anyMatch(peer -> peer.isRunning() && peer.suspects($)));",
-                    nodes.get(0).name() + " is suspected",
-                    nodes.get(0));
+                    nodes.getFirst().name() + " is suspected",
+                    nodes.getFirst());
         }
         if (shard != null) {
             return shard.java(await).call(condition.method(), nodes).plus(";");

@@ -61,8 +61,8 @@ public enum WaitCondition {
     String describe(List<ClusterNode> nodes) {
         String text = nodes.isEmpty()
                 ? template
-                : template.replace("{node}", nodes.get(0).name())
-                        .replace("{other}", nodes.get(nodes.size() - 1).name());
+                : template.replace("{node}", nodes.getFirst().name())
+                        .replace("{other}", nodes.getLast().name());
         return "Wait until " + text;
     }
 }

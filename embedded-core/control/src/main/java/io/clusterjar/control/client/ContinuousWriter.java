@@ -90,7 +90,7 @@ final class ContinuousWriter {
             return;
         }
         due = now.isBefore(due.plus(interval)) ? due.plus(interval) : now.plus(interval);
-        WriteRun write = writer.write(target, 1).runs().get(0);
+        WriteRun write = writer.write(target, 1).runs().getFirst();
         if (previous == null || !previous.isContinuedBy(write) || !now.isBefore(shownAt.plus(TIMELINE_INTERVAL))) {
             Writer.showInTimeline(write);
             shownAt = now;

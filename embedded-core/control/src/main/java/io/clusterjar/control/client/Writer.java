@@ -124,7 +124,7 @@ final class Writer {
         } finally {
             transport.closeAllBut(master);
         }
-        if (runs.get(runs.size() - 1).outcome() != Outcome.ACKNOWLEDGED) {
+        if (runs.getLast().outcome() != Outcome.ACKNOWLEDGED) {
             master = null;
         }
         int ask = (int) redirects.stream().filter(Redirect::ask).count();

@@ -82,7 +82,7 @@ final class LostWriteStory implements Story {
         List<LostWrite> lost = stage.lostWrites();
         stage.expect(lost.size() == 1, "exactly one lost write");
         stage.expectMaster(REPLICA);
-        return lost.isEmpty() ? "" : "The lost write is " + lost.get(0).request() + ".";
+        return lost.isEmpty() ? "" : "The lost write is " + lost.getFirst().request() + ".";
     }
 
     @Override

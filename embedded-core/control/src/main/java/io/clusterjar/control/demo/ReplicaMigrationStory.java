@@ -70,7 +70,7 @@ final class ReplicaMigrationStory implements Story {
             }
             stage.advance(POLL_SECONDS);
         }
-        migrant = runningReplicas(stage).get(0).name();
+        migrant = runningReplicas(stage).getFirst().name();
         stage.expect(spares.contains(migrant), "a replica of another master to migrate");
         return "After " + stage.sinceMark() + ", " + stage.role(migrant) + ".";
     }

@@ -126,7 +126,7 @@ final class SplitBrainStory implements Story {
         ClusterNode node = stage.node(name);
         return node.slots().isEmpty()
                 ? stage.role(name)
-                : name + " claims " + node.slots().get(0) + " in epoch " + node.configEpoch();
+                : name + " claims " + node.slots().getFirst() + " in epoch " + node.configEpoch();
     }
 
     private String writeOnBothSides(Stage stage) {

@@ -70,7 +70,7 @@ final class Replay {
     private Replay(Session session, Recording.Contents recording) {
         this.session = session;
         this.recording = recording;
-        state = snapshots().get(0);
+        state = snapshots().getFirst();
         beforeFault = state;
         startMs = state.timeMs();
         replayedMs = startMs;

@@ -138,7 +138,7 @@ record Shape(
     /** Adds the sentinels' settings, and returns {@code down-after-milliseconds}. */
     private static long addSentinels(TopologyStrategy topology, List<Code> calls, List<String> notes) {
         calls.add(Code.of(".sentinels($)", topology.sentinels().size()));
-        String name = topology.masterNames().get(0);
+        String name = topology.masterNames().getFirst();
         Map<String, String> settings = topology.sentinels().stream()
                 .filter(SentinelNode::isRunning)
                 .findFirst()

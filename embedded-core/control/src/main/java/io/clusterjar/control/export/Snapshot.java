@@ -65,7 +65,7 @@ record Snapshot(
                 running,
                 running && node.isMaster(),
                 running ? node.master().orElse(null) : null,
-                slots.isEmpty() ? -1 : slots.get(0).first());
+                slots.isEmpty() ? -1 : slots.getFirst().first());
     }
 
     private static Map<String, ClusterNode> masters(TopologyStrategy topology) {

@@ -154,14 +154,14 @@ final class FaultKinds {
                     .forEach((meaning, kinds) -> description.add(String.join(", ", kinds) + ": " + meaning));
             Type element = element(namesakes);
             fields.add(optional(
-                    name, isArray(namesakes.get(0)) ? new JsonType.ListOf(element) : element, description.toString()));
+                    name, isArray(namesakes.getFirst()) ? new JsonType.ListOf(element) : element, description.toString()));
         });
         return fields;
     }
 
     /** The first parameter with a name determines the type of its field. */
     private static Type element(List<Parameter> namesakes) {
-        Parameter first = namesakes.get(0);
+        Parameter first = namesakes.getFirst();
         return switch (first.type()) {
             case SELECTOR, TEXT -> String.class;
             case DURATION -> accepts(first, Duration.ofSeconds(-1)) ? String.class : Duration.class;

@@ -231,7 +231,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
 
     private Optional<Endpoint> one(String parameter) {
         return endpoints(parameter).size() == 1
-                ? Optional.of(endpoints(parameter).get(0))
+                ? Optional.of(endpoints(parameter).getFirst())
                 : Optional.empty();
     }
 

@@ -56,7 +56,7 @@ record LinkSelection(
                 Fields.attribute("b", () -> links(session.deployment().network(), cut));
         List<Plane> only = cut.fault().list("planes", Plane.class);
         (Fields.isTrue(oneWay) ? links.oneWay() : links)
-                .on(only.get(0), only.toArray(Plane[]::new))
+                .on(only.getFirst(), only.toArray(Plane[]::new))
                 .share(cut.fault().number("share"))
                 .reset();
         return session.record(new Reset(this, java));

@@ -127,10 +127,10 @@ final class WaitRoutes {
         List<ClusterNode> nodes = wait.nodes();
         Supplier<Await.MasterAwait> master =
                 () -> Objects.requireNonNull(wait.shard()).master(await);
-        Supplier<Await.NodeAwait> node = () -> await.node(nodes.get(0));
+        Supplier<Await.NodeAwait> node = () -> await.node(nodes.getFirst());
         return switch (wait.condition()) {
-            case MASTER_CHANGED -> master.get().isNot(nodes.get(0));
-            case MASTER_IS -> master.get().is(nodes.get(0));
+            case MASTER_CHANGED -> master.get().isNot(nodes.getFirst());
+            case MASTER_IS -> master.get().is(nodes.getFirst());
             case MASTER_KNOWN -> master.get().isKnown();
             case CLUSTER_OK -> noMaster(await::clusterOk);
             case CONVERGED -> noMaster(await::converged);

@@ -64,7 +64,7 @@ final class EventStream implements Reply.EventWriter {
             StringBuilder text = new StringBuilder();
             if (batch.missed() > 0) {
                 Duration time =
-                        events.isEmpty() ? timeline.now() : events.get(0).time();
+                        events.isEmpty() ? timeline.now() : events.getFirst().time();
                 append(text, Event.gap(cursor, time.toMillis(), batch.missed()));
             }
             events.forEach(event -> append(text, Event.of(event)));

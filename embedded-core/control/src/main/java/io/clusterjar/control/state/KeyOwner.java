@@ -40,7 +40,7 @@ record KeyOwner(
 
     private static String masterName(List<String> names, String key) {
         if (names.size() == 1) {
-            return names.get(0);
+            return names.getFirst();
         }
         if (!names.contains(key)) {
             throw ApiException.invalid(

@@ -115,7 +115,7 @@ public final class NameResolver implements AutoCloseable {
         if (answer.addresses().isEmpty()) {
             throw new UnknownHostException(host + " does not resolve");
         }
-        return answer.addresses().get(0);
+        return answer.addresses().getFirst();
     }
 
     /** Describes each name that is in use and does not resolve, and looks it up again if that is due. Never blocks. */
@@ -211,7 +211,7 @@ public final class NameResolver implements AutoCloseable {
 
         String describeFailure() {
             return "the name " + host + " does not resolve"
-                    + (addresses.isEmpty() ? "" : "; its last known address " + addresses.get(0) + " is still used");
+                    + (addresses.isEmpty() ? "" : "; its last known address " + addresses.getFirst() + " is still used");
         }
     }
 }

@@ -58,7 +58,7 @@ final class PendingConnect {
             nextPoll = loop.schedule(loop.nowNs() + NameResolver.POLL_MS * 1_000_000, retry);
             return false;
         }
-        host = answer.addresses().isEmpty() ? null : answer.addresses().get(0);
+        host = answer.addresses().isEmpty() ? null : answer.addresses().getFirst();
         return true;
     }
 

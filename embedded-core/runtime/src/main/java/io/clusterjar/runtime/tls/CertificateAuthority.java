@@ -99,7 +99,7 @@ public final class CertificateAuthority {
     public static CertificateAuthority read(Path certificateFile, Path keyFile)
             throws IOException, GeneralSecurityException {
         Credentials own = Credentials.read(new KeyFiles(certificateFile.toString(), keyFile.toString(), ""));
-        X509Certificate certificate = own.chain().get(0);
+        X509Certificate certificate = own.chain().getFirst();
         byte[] id = Der.octets(Der.octets(keyId(certificate.getPublicKey())));
         if (certificate.getBasicConstraints() < 0
                 || !Arrays.equals(id, certificate.getExtensionValue(SUBJECT_KEY_ID))) {

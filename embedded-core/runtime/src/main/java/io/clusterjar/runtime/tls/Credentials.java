@@ -34,7 +34,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     static Credentials read(KeyFiles files) throws IOException, GeneralSecurityException {
         List<X509Certificate> chain = load(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
         PrivateKey key = load(files.key(), () -> Pem.key(Path.of(files.key()), files.password()));
-        if (!isKeyPair(chain.get(0).getPublicKey(), key)) {
+        if (!isKeyPair(chain.getFirst().getPublicKey(), key)) {
             throw new KeyManagementException(
                     "Private key " + files.key() + " does not match the certificate " + files.certificate());
         }
@@ -49,7 +49,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             return this;
         }
         List<X509Certificate> all = new ArrayList<>(chain);
-        X509Certificate next = issuer(all.get(0), candidates);
+        X509Certificate next = issuer(all.getFirst(), candidates);
         while (next != null && !all.contains(next)) { // a root is its own issuer
             all.add(next);
             next = issuer(next, candidates);
@@ -71,7 +71,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         List<X509Certificate> candidates = new ArrayList<>(trusted);
         candidates.addAll(chain);
         List<X509Certificate> path = new ArrayList<>();
-        X509Certificate next = chain.get(0);
+        X509Certificate next = chain.getFirst();
         while (next != null && !path.contains(next)) {
             path.add(next);
             next = issuer(next, candidates);
@@ -182,7 +182,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     @Override
     public String toString() {
-        return chain.get(0).getSubjectX500Principal().toString();
+        return chain.getFirst().getSubjectX500Principal().toString();
     }
 
     /** Presents the credentials to any peer that supports their key algorithm. */

@@ -56,7 +56,7 @@ public final class KeyRing {
             write(this.authorityFile, text.toString());
         }
         if (client != null && clientFile == null) {
-            write(this.clientFile, Pem.text(client.chain().get(0)));
+            write(this.clientFile, Pem.text(client.chain().getFirst()));
         }
         if (client != null && clientKeyFile == null) {
             write(this.clientKeyFile, Pem.text(client.key()));
@@ -87,7 +87,7 @@ public final class KeyRing {
         try {
             List<X509Certificate> trusted = List.of(authority.certificate());
             KeyRing ring = new KeyRing(trusted, client, null, null, null);
-            write(ring.serverFile(), Pem.text(server.chain().get(0)));
+            write(ring.serverFile(), Pem.text(server.chain().getFirst()));
             write(ring.serverKeyFile(), Pem.text(server.key()));
             return ring;
         } catch (IOException e) {

@@ -63,7 +63,7 @@ public final class LoadedCertificates {
     /** Requires a certificate and each of its issuers. A CA may have been renewed with the same name and key. */
     void addOwn(String file, boolean isServer, Credentials own, List<X509Certificate> trusted) {
         List<X509Certificate> path = own.certificationPath(trusted);
-        require(file, isServer, List.of(path.get(0)));
+        require(file, isServer, List.of(path.getFirst()));
         if (isServer && path.stream().noneMatch(trusted::contains)) {
             untrustedServerFile = file;
         }
@@ -132,7 +132,7 @@ public final class LoadedCertificates {
     void checkAsSuccessorOf(LoadedCertificates previous, Instant now) {
         List<Invalid> invalid = invalidAt(now);
         if (!invalid.isEmpty() && previous.invalidAt(now).isEmpty()) {
-            throw new IllegalArgumentException(invalid.get(0).toString());
+            throw new IllegalArgumentException(invalid.getFirst().toString());
         }
         if (untrustedServerFile != null && previous.untrustedServerFile == null) {
             throw new IllegalArgumentException("none of the trusted CAs has issued " + untrustedServerFile);

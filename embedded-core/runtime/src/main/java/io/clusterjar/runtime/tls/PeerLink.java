@@ -38,7 +38,7 @@ public record PeerLink(UserCertificates client, UserCertificates server, boolean
         try {
             List<X509Certificate> trusted = TlsContexts.trusted(verifier.caFile(), verifier.caDirectory());
             List<X509Certificate> path = Credentials.read(files).certificationPath(trusted);
-            X509Certificate root = path.get(path.size() - 1);
+            X509Certificate root = path.getLast();
             if (!trusted.contains(root) || !root.getSubjectX500Principal().equals(root.getIssuerX500Principal())) {
                 return Optional.of(subject + " does not chain to a root CA in "
                         + (verifier.caFile().isEmpty()
@@ -53,7 +53,7 @@ public record PeerLink(UserCertificates client, UserCertificates server, boolean
                             + " is valid from " + from + " to " + until);
                 }
             }
-            List<String> usages = path.get(0).getExtendedKeyUsage();
+            List<String> usages = path.getFirst().getExtendedKeyUsage();
             return usages == null || usages.contains(usage)
                     ? Optional.empty()
                     : Optional.of(subject + " lacks the extended key usage "

@@ -34,7 +34,7 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
             List<X509Certificate> trusted = new ArrayList<>(authorities);
             boolean isNodeTrusted = node.isTrustedBy(authorities);
             if (!isNodeTrusted) { // the configured CAs only sign client certificates
-                trusted.add(node.chain().get(node.chain().size() - 1));
+                trusted.add(node.chain().getLast());
             }
             KeyFiles files = outgoing();
             Credentials presented = Credentials.read(files).withIssuers(authorities);
@@ -74,7 +74,7 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
     }
 
     private static boolean allows(List<X509Certificate> chain, String usage) throws GeneralSecurityException {
-        List<String> usages = chain.get(0).getExtendedKeyUsage();
+        List<String> usages = chain.getFirst().getExtendedKeyUsage();
         return usages == null || usages.contains(usage);
     }
 

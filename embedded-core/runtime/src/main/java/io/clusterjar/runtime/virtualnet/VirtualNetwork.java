@@ -283,7 +283,7 @@ public final class VirtualNetwork {
     public void unwatch(LinkWatcher watcher) {
         synchronized (watchers) {
             if (watcher.index != LinkWatcher.NOT_REGISTERED) {
-                LinkWatcher last = watchers.remove(watchers.size() - 1);
+                LinkWatcher last = watchers.removeLast();
                 if (last != watcher) {
                     last.index = watcher.index;
                     watchers.set(last.index, last);

@@ -75,7 +75,7 @@ public final class SelectorText {
     /** Returns the union of the parts, in its simplest form. */
     public static Selector union(List<Selector> parts) {
         List<Selector> all = canonicalOrder(parts);
-        return all.size() == 1 ? all.get(0) : new Selectors.Several(all);
+        return all.size() == 1 ? all.getFirst() : new Selectors.Several(all);
     }
 
     /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */
@@ -96,10 +96,10 @@ public final class SelectorText {
         }
         List<Selector> all = new ArrayList<>(others);
         if (!sentinels.isEmpty()) {
-            all.add(0, new Selectors.Sentinels(sentinels));
+            all.addFirst(new Selectors.Sentinels(sentinels));
         }
         if (!nodes.isEmpty()) {
-            all.add(0, new Selectors.Nodes(nodes));
+            all.addFirst(new Selectors.Nodes(nodes));
         }
         return List.copyOf(all);
     }

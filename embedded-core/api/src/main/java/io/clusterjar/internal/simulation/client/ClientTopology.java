@@ -37,7 +37,7 @@ final class ClientTopology implements NodeDirectory<Address> {
     Address presumedOwner(int slot) {
         refreshMaster();
         Address owner = slots.owner(slot);
-        return owner == null ? nodes.get(0) : owner;
+        return owner == null ? nodes.getFirst() : owner;
     }
 
     /** Starts the route of a command at {@code first}, or else at the owner of its slot. */
