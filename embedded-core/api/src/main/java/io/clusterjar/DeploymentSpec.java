@@ -332,7 +332,8 @@ public final class DeploymentSpec {
             resolved.clock().applyTo(runtime.time());
             if (runtime instanceof RealTimeRuntime realTime) {
                 StartChecks.warnOfDroppedDirectives(resolved);
-                realTime.useLocalHosts(resolved.definitions().getFirst().config().localHosts());
+                realTime.useLocalHosts(
+                        resolved.definitions().getFirst().config().localHosts());
                 if (resolved.production()) {
                     realTime.useInProduction();
                     StartChecks.resolveBindNames(resolved, realTime.names());

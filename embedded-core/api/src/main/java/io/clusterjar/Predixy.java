@@ -185,8 +185,12 @@ public final class Predixy extends ProxySpec {
         List<Server> sentinels = deployment.topology().sentinels();
         if (!sentinels.isEmpty()) {
             out.append("SentinelServerPool {\n").append(password).append("Sentinels ");
-            out.append(quoted(
-                            sentinels.getFirst().managedNode().definition().config().password()))
+            out.append(quoted(sentinels
+                            .getFirst()
+                            .managedNode()
+                            .definition()
+                            .config()
+                            .password()))
                     .append(" {\n");
             seeds(deployment)
                     .forEach(sentinel -> out.append("+ ").append(sentinel).append('\n'));

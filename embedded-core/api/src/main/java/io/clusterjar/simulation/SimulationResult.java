@@ -78,8 +78,9 @@ public final class SimulationResult {
     public void assertPassed() {
         if (!passed()) {
             List<Throwable> errors = new ArrayList<>();
-            Throwable cause =
-                    failures().isEmpty() ? null : failures().getFirst().violation().orElse(null);
+            Throwable cause = failures().isEmpty()
+                    ? null
+                    : failures().getFirst().violation().orElse(null);
             AssertionError error = new AssertionError(report(failure -> timelines.write(failure, errors)), cause);
             errors.forEach(error::addSuppressed);
             throw error;

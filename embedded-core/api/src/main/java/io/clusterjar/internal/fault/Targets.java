@@ -118,19 +118,21 @@ public record Targets(Deployment deployment, boolean step) {
     private List<Server> serversOf(Selector part) {
         return switch (part) {
             case Selectors.MasterOf master -> masterOf(master.key()).stream().toList();
-            case Selectors.ReplicaOf replica -> masterOf(replica.key()).stream()
-                    .flatMap(master -> deployment.replicasOf(master).stream())
-                    .limit(1)
-                    .toList();
-            case Selectors.Group group -> switch (group) {
-                case MINORITY -> minority();
-                case MASTERS -> deployment.masters();
-                case REPLICAS -> deployment.replicas();
-                case SENTINELS -> deployment.topology().sentinels();
-                case ALL -> deployment.servers();
-                case REST, CLIENTS, DATABASE ->
-                    throw new IllegalStateException(group + " is valid only as a side of a link");
-            };
+            case Selectors.ReplicaOf replica ->
+                masterOf(replica.key()).stream()
+                        .flatMap(master -> deployment.replicasOf(master).stream())
+                        .limit(1)
+                        .toList();
+            case Selectors.Group group ->
+                switch (group) {
+                    case MINORITY -> minority();
+                    case MASTERS -> deployment.masters();
+                    case REPLICAS -> deployment.replicas();
+                    case SENTINELS -> deployment.topology().sentinels();
+                    case ALL -> deployment.servers();
+                    case REST, CLIENTS, DATABASE ->
+                        throw new IllegalStateException(group + " is valid only as a side of a link");
+                };
             case Selectors.Nodes _, Selectors.Sentinels _, Selectors.Proxy _, Selectors.Client _, Selectors.Several _ ->
                 namedServers(part);
         };

@@ -101,8 +101,6 @@ final class WriteTrail {
 
     /** Returns the time of the last step, or {@link Long#MIN_VALUE}. */
     long lastStepNs() {
-        return steps.isEmpty()
-                ? Long.MIN_VALUE
-                : steps.getLast().move.atNs();
+        return steps.isEmpty() ? Long.MIN_VALUE : steps.getLast().move.atNs();
     }
 }

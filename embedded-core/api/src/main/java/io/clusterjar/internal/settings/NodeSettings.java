@@ -301,8 +301,8 @@ public final class NodeSettings {
                 return;
             }
             while (roles.size() > 1 + shape.replicasPerMaster()) {
-                String unused = roles.removeLast().nodeFiles().name()
-                        + " (the deployment has no replica for this file)";
+                String unused =
+                        roles.removeLast().nodeFiles().name() + " (the deployment has no replica for this file)";
                 config.imported(config.imported().withOverridden(List.of(unused)));
             }
             if (shape.replicasPerMaster() == 0) {

@@ -32,7 +32,8 @@ public record ClockChange(
                     Code.of("#.clock().speed($);", speed)));
         }
         if (frozen != null && frozen) {
-            steps.addFirst(new Forms("Freeze the clock", Quoting.cli("clock", "freeze"), Code.of("#.clock().freeze();")));
+            steps.addFirst(
+                    new Forms("Freeze the clock", Quoting.cli("clock", "freeze"), Code.of("#.clock().freeze();")));
         } else if (frozen != null) {
             steps.add(new Forms(
                     "Unfreeze the clock", Quoting.cli("clock", "unfreeze"), Code.of("#.clock().unfreeze();")));

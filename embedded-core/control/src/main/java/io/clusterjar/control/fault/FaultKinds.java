@@ -154,7 +154,9 @@ final class FaultKinds {
                     .forEach((meaning, kinds) -> description.add(String.join(", ", kinds) + ": " + meaning));
             Type element = element(namesakes);
             fields.add(optional(
-                    name, isArray(namesakes.getFirst()) ? new JsonType.ListOf(element) : element, description.toString()));
+                    name,
+                    isArray(namesakes.getFirst()) ? new JsonType.ListOf(element) : element,
+                    description.toString()));
         });
         return fields;
     }

@@ -199,7 +199,8 @@ final class FaultRequest {
             case Selectors.Client client -> Optional.of(session.client(field, client.name()));
             case Selectors.Nodes _, Selectors.Sentinels _, Selectors.Proxy _ ->
                 Optional.of(session.server(field, single.toString()));
-            case Selectors.MasterOf _, Selectors.ReplicaOf _, Selectors.Several _, Selectors.Group _ -> Optional.empty();
+            case Selectors.MasterOf _, Selectors.ReplicaOf _, Selectors.Several _, Selectors.Group _ ->
+                Optional.empty();
         };
     }
 }

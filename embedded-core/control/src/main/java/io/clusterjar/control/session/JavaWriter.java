@@ -124,10 +124,12 @@ public final class JavaWriter {
                 yield declared.contains(variable) ? variable.name() : fill(Code.of("#.node($)", node.name()));
             }
             case ClientView view -> fill(Code.of("#.clientView($)", view.name()));
-            case SentinelNode sentinel -> fill(Code.of("#.sentinel($)", topology.sentinels().indexOf(sentinel)));
-            case ProxyNode proxy -> fill(Code.of(
-                "#.servers().stream().filter(server -> server.name().equals($)).findFirst().orElseThrow()",
-                proxy.name()));
+            case SentinelNode sentinel ->
+                fill(Code.of("#.sentinel($)", topology.sentinels().indexOf(sentinel)));
+            case ProxyNode proxy ->
+                fill(Code.of(
+                        "#.servers().stream().filter(server -> server.name().equals($)).findFirst().orElseThrow()",
+                        proxy.name()));
         };
     }
 }

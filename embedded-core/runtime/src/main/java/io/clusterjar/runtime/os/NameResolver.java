@@ -211,7 +211,9 @@ public final class NameResolver implements AutoCloseable {
 
         String describeFailure() {
             return "the name " + host + " does not resolve"
-                    + (addresses.isEmpty() ? "" : "; its last known address " + addresses.getFirst() + " is still used");
+                    + (addresses.isEmpty()
+                            ? ""
+                            : "; its last known address " + addresses.getFirst() + " is still used");
         }
     }
 }

@@ -79,17 +79,20 @@ public final class TopologyCheck {
 
     public static Optional<String> problem(Selector selector, Topology topology) {
         return switch (selector) {
-            case Selectors.Several several -> several.parts().stream()
-                    .flatMap(part -> problem(part, topology).stream())
-                    .findFirst();
-            case Selectors.Nodes nodes -> firstFrom(nodes.indices(), topology.nodes())
-                    .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
-                            + (topology.nodes() == 1
-                                    ? "only node-1"
-                                    : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
-            case Selectors.Sentinels sentinels -> firstFrom(sentinels.indices(), topology.sentinels())
-                    .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
-                            + topology.sentinels());
+            case Selectors.Several several ->
+                several.parts().stream()
+                        .flatMap(part -> problem(part, topology).stream())
+                        .findFirst();
+            case Selectors.Nodes nodes ->
+                firstFrom(nodes.indices(), topology.nodes())
+                        .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
+                                + (topology.nodes() == 1
+                                        ? "only node-1"
+                                        : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
+            case Selectors.Sentinels sentinels ->
+                firstFrom(sentinels.indices(), topology.sentinels())
+                        .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
+                                + topology.sentinels());
             case Selectors.ReplicaOf _ -> problemWithReplicas(selector, topology);
             case Selectors.Group group -> problemWithGroup(group, topology);
             case Selectors.MasterOf _, Selectors.Client _, Selectors.Proxy _ -> Optional.empty();
@@ -99,13 +102,15 @@ public final class TopologyCheck {
     private static Optional<String> problemWithGroup(Selectors.Group group, Topology topology) {
         return switch (group) {
             case REPLICAS -> problemWithReplicas(group, topology);
-            case SENTINELS -> topology.sentinels() == 0
-                    ? Optional.of(group + " matches nothing: the deployment has no sentinels")
-                    : Optional.empty();
-            case MINORITY -> topology.masters() < MIN_MASTERS_FOR_MINORITY
-                    ? Optional.of(group + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
-                            + " masters, but the deployment has " + topology.masters())
-                    : Optional.empty();
+            case SENTINELS ->
+                topology.sentinels() == 0
+                        ? Optional.of(group + " matches nothing: the deployment has no sentinels")
+                        : Optional.empty();
+            case MINORITY ->
+                topology.masters() < MIN_MASTERS_FOR_MINORITY
+                        ? Optional.of(group + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
+                                + " masters, but the deployment has " + topology.masters())
+                        : Optional.empty();
             case MASTERS, ALL, REST, CLIENTS, DATABASE -> Optional.empty();
         };
     }
