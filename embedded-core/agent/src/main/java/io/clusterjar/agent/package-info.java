@@ -51,8 +51,8 @@
  * {@code getLocalHost()} is 127.0.0.1 unless the instance is a server.
  *
  * <p>Each start of an instance caches the addresses of endpoints in virtual time. At its first look-up, it reads the
- * security properties {@code networkaddress.cache.ttl}, {@code .negative.ttl} and, from JDK 21, {@code .stale.ttl}, or
- * else their {@code sun.net.inetaddr} system properties. They have the JDK's meanings and defaults.
+ * security properties {@code networkaddress.cache.ttl}, {@code .negative.ttl} and {@code .stale.ttl}, or else
+ * their {@code sun.net.inetaddr} system properties. They have the JDK's meanings and defaults.
  *
  * <h2>Logs</h2>
  *

@@ -61,14 +61,14 @@ class DnsFaultTest {
     }
 
     @SimulatedApplication(value = Idle.class, deployment = STANDALONE, customizer = Managed.class, seeds = "1")
-    void shouldUseAStaleAddressWhenTheJdkSupportsIt(Instances apps, Run run) {
+    void shouldUseAStaleAddressWhenTheLookUpFails(Instances apps, Run run) {
         Instance app = apps.any();
         app.execute(() -> Security.setProperty("networkaddress.cache.stale.ttl", "50"));
         InetAddress address = resolve(app);
         inject(run, "dns client(app-1) fail=true");
 
         run.sleep(ofSeconds(31));
-        assertThat(resolve(app)).isEqualTo(Runtime.version().feature() < 21 ? null : address);
+        assertThat(resolve(app)).isEqualTo(address);
         run.sleep(ofSeconds(19));
         assertThat(resolve(app)).isNull();
     }

@@ -2,13 +2,10 @@ package io.clusterjar.agent.internal.boot;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -16,14 +13,15 @@ import java.util.function.Supplier;
  * them to the agent would open them to every class on the class path.
  */
 public final class JdkAccess {
-    private static final Supplier<?> SOURCE = new IsolatedLoader().newSource();
-    private static final MethodHandles.Lookup ISOLATED = (MethodHandles.Lookup) SOURCE.get();
+    private static final MethodHandles.Lookup ISOLATED = (MethodHandles.Lookup) new IsolatedLoader().newSource().get();
 
     private JdkAccess() {}
 
     /** Returns a lookup with private access to a JDK class. */
     public static MethodHandles.Lookup lookupIn(Class<?> type) {
-        open(type);
+        Map<String, Set<Module>> opens =
+                Map.of(type.getPackageName(), Set.of(ISOLATED.lookupClass().getModule()));
+        Agent.instrumentation().redefineModule(type.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
         try {
             return MethodHandles.privateLookupIn(type, ISOLATED);
         } catch (IllegalAccessException e) {
@@ -31,27 +29,8 @@ public final class JdkAccess {
         }
     }
 
-    /** Returns a handle to a method of {@code java.lang.invoke}, in whose classes the JDK creates no lookup. */
-    @SuppressWarnings("unchecked") // the source is a LookupSource of another class loader
-    public static MethodHandle unreflect(Method method) throws IllegalAccessException {
-        open(method.getDeclaringClass());
-        ((Consumer<Method>) SOURCE).accept(method);
-        return ISOLATED.unreflect(method);
-    }
-
-    private static void open(Class<?> type) {
-        Map<String, Set<Module>> opens =
-                Map.of(type.getPackageName(), Set.of(ISOLATED.lookupClass().getModule()));
-        Agent.instrumentation().redefineModule(type.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
-    }
-
     /** The only class of the private class loader. */
-    public static final class LookupSource implements Supplier<MethodHandles.Lookup>, Consumer<Method> {
-        @Override
-        public void accept(Method method) {
-            method.setAccessible(true);
-        }
-
+    public static final class LookupSource implements Supplier<MethodHandles.Lookup> {
         @Override
         public MethodHandles.Lookup get() {
             return MethodHandles.lookup();

@@ -62,7 +62,7 @@ public final class SetupCheck {
     /** Returns the message for an installation that has failed. */
     public static String unsupportedJdk(@Nullable Throwable cause) {
         return "clusterjar-agent cannot simulate applications on " + System.getProperty("java.vm.name") + " "
-                + Runtime.version() + ", so run these tests on a HotSpot JDK 17 to 27, or upgrade clusterjar (cause: "
+                + Runtime.version() + ", so run these tests on a HotSpot JDK 25 to 27, or upgrade clusterjar (cause: "
                 + String.valueOf(cause).lines().findFirst().orElse("") + ")";
     }
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressCache {
     private static final int DEFAULT_TTL_SECONDS = 30;
-    private static final int FIRST_JDK_WITH_STALE_ENTRIES = 21;
 
     /** An answer, which has no address if the look-up failed. The times are those of the process' monotonic clock. */
     private record Entry(List<String> addresses, long expiresNs, long staleUntilNs) {}
@@ -24,8 +23,7 @@ final class AddressCache {
     private final Map<String, Entry> entries = new HashMap<>();
     private final int ttlSeconds = seconds("ttl", DEFAULT_TTL_SECONDS);
     private final int negativeTtlSeconds = seconds("negative.ttl", 0);
-    private final int staleTtlSeconds =
-            Runtime.version().feature() < FIRST_JDK_WITH_STALE_ENTRIES ? 0 : seconds("stale.ttl", 0);
+    private final int staleTtlSeconds = seconds("stale.ttl", 0);
 
     AddressCache(SimProcess process) {
         this.process = process;

@@ -67,7 +67,7 @@ public final class EntropyRules {
         rules.replaceIf("java/util/Random.next(I)I", hooks, "usesProcessStream", "nextBits");
         rules.replaceIf("java/util/concurrent/ThreadLocalRandom.nextSeed()J", hooks, "isSimulated", "nextLong");
         rules.redirect("java/util/concurrent/atomic/AtomicLong.getAndAdd(J)J", hooks, "nextDefaultSeed")
-                .onlyInJdk("java/util/SplittableRandom", "jdk/random/*", "jdk/internal/random/*");
+                .onlyInJdk("java/util/SplittableRandom", "jdk/internal/random/*");
         rules.skipIf("java/security/SecureRandom.nextBytes([B)V", hooks, "fillSecurely");
         rules.skipIf(
                 "java/security/SecureRandom.nextBytes([BLjava/security/SecureRandomParameters;)V",

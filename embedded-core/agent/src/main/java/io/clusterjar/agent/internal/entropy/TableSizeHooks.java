@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sizes the copy of a hash table alike on every JDK. The size decides the iteration order, and newer JDKs choose a
- * smaller one: {@code new HashMap<>(sixNodes)} has 16 buckets on JDK 17, and 8 on JDK 25.
+ * Sizes the copy of a hash table alike on every JDK. The size decides the iteration order, on which saved replay lines
+ * depend: {@code new HashMap<>(sixNodes)} has 16 buckets in a simulation, and 8 on a plain JDK 25.
  */
 public final class TableSizeHooks {
 
@@ -60,7 +60,7 @@ public final class TableSizeHooks {
         }
     }
 
-    /** Returns the power of two that JDK 17 chooses, which is at least that of later JDKs. */
+    /** Returns the power of two for this many entries, which is at least the one that the JDK chooses. */
     private static int capacityFor(int size) {
         int needed = Math.min((int) (size / LOAD_FACTOR + 1), MAX_CAPACITY);
         return Math.max(1, Integer.highestOneBit(needed - 1) << 1);

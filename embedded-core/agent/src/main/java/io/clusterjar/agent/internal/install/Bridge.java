@@ -13,7 +13,7 @@ import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
-import static org.objectweb.asm.Opcodes.V17;
+import static org.objectweb.asm.Opcodes.V25;
 
 import io.clusterjar.agent.internal.boot.JdkAccess;
 import io.clusterjar.agent.internal.rewrite.Hook;
@@ -67,7 +67,7 @@ final class Bridge {
 
     private static ClassWriter newClass(int access, String name, String superName) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        writer.visit(V17, access | ACC_SYNTHETIC, name, null, superName, null);
+        writer.visit(V25, access | ACC_SYNTHETIC, name, null, superName, null);
         MethodVisitor constructor = writer.visitMethod(ACC_PUBLIC, "<init>", "()V", null, null);
         constructor.visitVarInsn(ALOAD, 0);
         constructor.visitMethodInsn(INVOKESPECIAL, superName, "<init>", "()V", false);

@@ -24,7 +24,7 @@ final class JdkClasses {
 
     JdkClasses() {
         for (Module module : ModuleLayer.boot().modules()) {
-            // The system class loader defines some of the JDK's modules, such as jdk.random in JDK 17.
+            // The system class loader defines some of the JDK's modules, such as jdk.compiler.
             if (Files.exists(image.getPath("/modules", module.getName()))) {
                 module.getPackages().forEach(name -> moduleByPackage.put(name.replace('.', '/'), module.getName()));
             }

@@ -67,9 +67,7 @@ public final class NetworkRules {
         rules.replaceIf(
                 INET + ".getAllByName(Ljava/lang/String;)[L" + INET + ";", HostHooks.class, "needsLookup", "lookUp");
         rules.replaceIf(INET + ".getLocalHost()L" + INET + ";", HostHooks.class, "hidesResolver", "localHost");
-        // JDK 24 removed the second parameter with the security manager.
-        String check = Runtime.version().feature() < 24 ? "Z" : "";
-        String reverse = INET + ".getHostFromNameService(L" + INET + ";" + check + ")Ljava/lang/String;";
+        String reverse = INET + ".getHostFromNameService(L" + INET + ";)Ljava/lang/String;";
         rules.replaceIf(reverse, HostHooks.class, "hidesResolver", "reverseLookUp");
         replaceOnHost(rules, INTERFACE + ".getNetworkInterfaces()Ljava/util/Enumeration;", "interfaces");
         replaceOnHost(rules, INTERFACE + ".networkInterfaces()Ljava/util/stream/Stream;", "interfaceStream");

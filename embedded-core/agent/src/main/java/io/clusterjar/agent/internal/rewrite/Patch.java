@@ -19,8 +19,6 @@ public final class Patch {
     final List<Hook> hooks;
     final List<Hook> values;
     boolean required = true;
-    JdkVersions versions = JdkVersions.ALL;
-    List<Patch> alternatives = List.of(this);
     volatile boolean found;
 
     Patch(Member target, Kind kind, List<Hook> hooks, List<Hook> values) {
@@ -28,25 +26,6 @@ public final class Patch {
         this.kind = kind;
         this.hooks = hooks;
         this.values = values;
-    }
-
-    /** Requires a match only in this and later feature releases of the JDK. */
-    public Patch since(int feature) {
-        versions = new JdkVersions(feature, versions.last());
-        return this;
-    }
-
-    /** Requires a match only in this and earlier feature releases of the JDK. */
-    public Patch until(int feature) {
-        versions = new JdkVersions(versions.first(), feature);
-        return this;
-    }
-
-    /** Accepts a JDK in which only one of the two patches matches. */
-    public Patch or(Patch other) {
-        alternatives = List.of(this, other);
-        other.versions = JdkVersions.NONE;
-        return this;
     }
 
     /** Accepts a JDK without the whole class, or a version of a library without the method. */

@@ -26,9 +26,7 @@ final class PatchVisitor extends ClassVisitor {
     @Override
     public void visitEnd() {
         for (Patch patch : patches) {
-            if (!context.inJdk()
-                    && patch.required
-                    && patch.alternatives.stream().noneMatch(applied::contains)) {
+            if (!context.inJdk() && patch.required && !applied.contains(patch)) {
                 throw Rules.unsupportedLibrary("the method " + patch.target);
             }
         }

@@ -9,7 +9,6 @@ public final class Redirect {
     final JdkScope jdk = new JdkScope();
     final List<Hook> overloads;
     boolean application = true;
-    JdkVersions versions = JdkVersions.ALL;
     volatile boolean foundInJdk;
 
     Redirect(Member target, List<Hook> overloads) {
@@ -30,12 +29,6 @@ public final class Redirect {
     public Redirect onlyInJdk(String... classes) {
         application = false;
         return alsoInJdk(classes);
-    }
-
-    /** Requires a match only in this and later feature releases of the JDK. */
-    public Redirect since(int feature) {
-        versions = new JdkVersions(feature, versions.last());
-        return this;
     }
 
     Type result() {

@@ -149,10 +149,8 @@ public final class Rules {
         List<String> missing = new ArrayList<>();
         for (List<Patch> patches : patchesByOwner.values()) {
             for (Patch patch : patches) {
-                boolean expected = patch.target.isInJdk()
-                        && patch.versions.includeCurrent()
-                        && (patch.required || jdk.find(patch.target.owner()) != null);
-                if (expected && patch.alternatives.stream().noneMatch(alternative -> alternative.found)) {
+                boolean expected = patch.target.isInJdk() && (patch.required || jdk.find(patch.target.owner()) != null);
+                if (expected && !patch.found) {
                     missing.add("the method " + patch.target);
                 }
             }
@@ -161,9 +159,6 @@ public final class Rules {
             for (Redirect redirect : redirects) {
                 Member target = redirect.target;
                 List<String> callers = redirect.jdk.patterns();
-                if (!redirect.versions.includeCurrent()) {
-                    continue;
-                }
                 if (target.isInJdk() && !jdk.hasMethod(target.owner(), target.signature())) {
                     missing.add("the method " + target);
                 } else if (!redirect.foundInJdk && !callers.isEmpty()) {

@@ -2,7 +2,6 @@ package io.clusterjar.agent.internal.statics;
 
 import static java.lang.invoke.MethodType.methodType;
 
-import io.clusterjar.agent.internal.boot.JdkAccess;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.lang.invoke.MethodHandle;
@@ -75,7 +74,7 @@ public final class HandleHooks {
         return StaticsHooks.isPerProcess(field) ? handleOf(field).toMethodHandle(mode) : original;
     }
 
-    /** Returns a handle to {@code cellOf(field)[0]}. The JDK's adapters for that are public only from JDK 22 on. */
+    /** Returns a handle to {@code cellOf(field)[0]}. */
     private static VarHandle handleOf(Field field) {
         Task task = Task.leave();
         try {
@@ -84,22 +83,13 @@ public final class HandleHooks {
                     .findStatic(HandleHooks.class, "cellOf", methodType(Object.class, Field.class))
                     .bindTo(field)
                     .asType(methodType(cellType));
-            VarHandle first = (VarHandle) adapter("insertCoordinates", Object[].class)
-                    .asFixedArity()
-                    .invokeExact(MethodHandles.arrayElementVarHandle(cellType), 1, new Object[] {0});
-            return (VarHandle) adapter("collectCoordinates", MethodHandle.class).invokeExact(first, 0, cell);
-        } catch (Error e) {
-            throw e;
-        } catch (Throwable e) {
+            VarHandle first = MethodHandles.insertCoordinates(MethodHandles.arrayElementVarHandle(cellType), 1, 0);
+            return MethodHandles.collectCoordinates(first, 0, cell);
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("clusterjar-agent cannot create a handle to " + field, e);
         } finally {
             Task.reenter(task);
         }
-    }
-
-    private static MethodHandle adapter(String name, Class<?> last) throws ReflectiveOperationException {
-        return JdkAccess.unreflect(
-                Class.forName("java.lang.invoke.VarHandles").getDeclaredMethod(name, VarHandle.class, int.class, last));
     }
 
     @SuppressWarnings("UnusedMethod") // called through a handle

@@ -43,13 +43,9 @@ public final class IdentityHooks {
         return Task.current() != null;
     }
 
-    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     public static long threadId(Thread thread) {
         Task caller = Task.running();
-        if (caller == null) {
-            return thread.getId();
-        }
-        return ThreadIds.simulated(caller, thread);
+        return caller == null ? thread.threadId() : ThreadIds.simulated(caller, thread);
     }
 
     public static int nextThreadNumber() {

@@ -45,26 +45,9 @@ public final class PoolHooks {
         return submit(pool, work);
     }
 
-    public static boolean submitIfCommon(ForkJoinPool pool, boolean signal, ForkJoinTask<?> work) {
-        boolean common = isCommonPool(pool);
-        if (common) {
-            ProcessPools.current().execute(() -> JdkThreads.execute(work));
-        }
-        return common;
-    }
-
     public static ForkJoinTask<?> fork(ForkJoinTask<?> work) {
         ProcessPools.current().fork(() -> JdkThreads.execute(work));
         return work;
-    }
-
-    /** Replaces the executor that {@link CompletableFuture} uses on a machine with few processors. */
-    public static boolean execute(Object executor, Runnable work) {
-        boolean simulated = isSimulated();
-        if (simulated) {
-            COMMON_POOL.execute(work);
-        }
-        return simulated;
     }
 
     public static void refuseCommonPool(ForkJoinPool pool) {

@@ -32,8 +32,7 @@ public final class ThreadRules {
     private static void lifecycle(Rules rules) {
         Class<?> hooks = ThreadHooks.class;
         rules.skipIf(THREAD + "start()V", hooks, "start");
-        rules.skipIf(THREAD + "start(Ljdk/internal/vm/ThreadContainer;)V", hooks, "start")
-                .since(19);
+        rules.skipIf(THREAD + "start(Ljdk/internal/vm/ThreadContainer;)V", hooks, "start");
         rules.onEntry(THREAD + "exit()V", hooks, "exit");
         rules.skipIf(THREAD + "interrupt()V", hooks, "interrupt");
         rules.replaceIf(THREAD + "isInterrupted()Z", hooks, "isInterruptPending", "isInterruptPending");
@@ -47,19 +46,18 @@ public final class ThreadRules {
                                 + "ILjava/lang/Runnable;)Ljava/lang/Thread;",
                         hooks,
                         "isSimulated",
-                        "newVirtualThread")
-                .since(19);
+                        "newVirtualThread");
     }
 
     private static void waits(Rules rules) {
         Class<?> hooks = WaitHooks.class;
         rules.redirect(THREAD + "sleep(J)V", hooks, "sleep");
         rules.redirect(THREAD + "sleep(JI)V", hooks, "sleep").alsoInJdk(TIME_UNIT);
-        rules.redirect(THREAD + "sleep(Ljava/time/Duration;)V", hooks, "sleep").since(19);
+        rules.redirect(THREAD + "sleep(Ljava/time/Duration;)V", hooks, "sleep");
         rules.redirect(THREAD + "join()V", hooks, "join");
         rules.redirect(THREAD + "join(J)V", hooks, "join");
         rules.redirect(THREAD + "join(JI)V", hooks, "join").alsoInJdk(TIME_UNIT);
-        rules.redirect(THREAD + "join(Ljava/time/Duration;)Z", hooks, "join").since(19);
+        rules.redirect(THREAD + "join(Ljava/time/Duration;)Z", hooks, "join");
         for (String parameters : List.of("()", "(J)")) {
             rules.replaceIf(
                     "java/lang/ref/ReferenceQueue.remove" + parameters + "Ljava/lang/ref/Reference;",
@@ -74,10 +72,8 @@ public final class ThreadRules {
     private static void identity(Rules rules) {
         Class<?> hooks = IdentityHooks.class;
         rules.redirect(THREAD + "getId()J", hooks, "threadId");
-        rules.redirect(THREAD + "threadId()J", hooks, "threadId").since(19);
-        rules.replaceIf(THREAD + "nextThreadNum()I", hooks, "isSimulated", "nextThreadNumber")
-                .or(rules.replaceIf(
-                        "java/lang/Thread$ThreadNumbering.next()I", hooks, "isSimulated", "nextThreadNumber"));
+        rules.redirect(THREAD + "threadId()J", hooks, "threadId");
+        rules.replaceIf("java/lang/Thread$ThreadNumbering.next()I", hooks, "isSimulated", "nextThreadNumber");
         rules.replaceIf("java/util/Timer.serialNumber()I", hooks, "isSimulated", "nextTimerNumber");
         rules.redirect(CONCURRENT + "atomic/AtomicInteger.getAndIncrement()I", hooks, "nextFactoryNumber")
                 .onlyInJdk(CONCURRENT + "Executors$DefaultThreadFactory");
@@ -93,11 +89,9 @@ public final class ThreadRules {
         rules.skipIf(LOCK_SUPPORT + "parkUntil(Ljava/lang/Object;J)V", hooks, "parkUntil");
         rules.skipIf(LOCK_SUPPORT + "unpark(Ljava/lang/Thread;)V", hooks, "unpark");
         rules.redirect("jdk/internal/misc/Unsafe.park(ZJ)V", hooks, "unsafePark")
-                .onlyInJdk(POOL, CONCURRENT + "DelayScheduler")
-                .since(22);
+                .onlyInJdk(POOL, CONCURRENT + "DelayScheduler");
         rules.redirect("jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V", hooks, "unsafeUnpark")
-                .onlyInJdk(POOL, CONCURRENT + "DelayScheduler")
-                .since(22);
+                .onlyInJdk(POOL, CONCURRENT + "DelayScheduler");
     }
 
     private static void monitors(Rules rules) {
@@ -128,15 +122,10 @@ public final class ThreadRules {
         String executor = "L" + CONCURRENT + "Executor;";
         String scheduled = "L" + CONCURRENT + "DelayScheduler$ScheduledForkJoinTask;";
         rules.replaceIf(POOL + ".externalSubmit(" + task + ")" + task, hooks, "isCommonPool", "submit");
-        rules.replaceIf(POOL + ".poolSubmit(Z" + task + ")" + task, hooks, "isCommonPool", "submit")
-                .since(19)
-                .or(rules.skipIf(POOL + ".poolSubmit(Z" + task + ")V", hooks, "submitIfCommon")); // JDK 22 to 24
-        rules.onEntry(POOL + ".scheduleDelayedTask(" + scheduled + ")" + scheduled, hooks, "refuseCommonPool")
-                .since(25);
+        rules.replaceIf(POOL + ".poolSubmit(Z" + task + ")" + task, hooks, "isCommonPool", "submit");
+        rules.onEntry(POOL + ".scheduleDelayedTask(" + scheduled + ")" + scheduled, hooks, "refuseCommonPool");
         rules.replaceIf(CONCURRENT + "ForkJoinTask.fork()" + task, hooks, "usesCommonPool", "fork");
         rules.replaceIf("java/util/stream/AbstractTask.getLeafTarget()I", hooks, "usesCommonPool", "leafTarget");
-        rules.skipIf(FUTURE + "$ThreadPerTaskExecutor.execute(Ljava/lang/Runnable;)V", hooks, "execute")
-                .until(24);
         rules.replaceIf(FUTURE + ".orTimeout(J" + unit + ")L" + FUTURE + ";", hooks, "isSimulated", "orTimeout");
         rules.replaceIf(
                 FUTURE + ".completeOnTimeout(Ljava/lang/Object;J" + unit + ")L" + FUTURE + ";",

@@ -89,9 +89,8 @@ class SimulatedBeanTest {
             return String.join("\n", answered);
         }
 
-        @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
         private static boolean answers(Object bean, Method method) throws IllegalAccessException {
-            long id = Thread.currentThread().getId();
+            long id = Thread.currentThread().threadId();
             Map<Class<?>, Object> samples =
                     Map.of(long.class, id, long[].class, new long[] {id}, int.class, 1, boolean.class, false);
             try {

@@ -174,7 +174,7 @@ class RewriterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Opcodes.V1_6, Opcodes.V1_8, Opcodes.V17})
+    @ValueSource(ints = {Opcodes.V1_6, Opcodes.V1_8, Opcodes.V17, Opcodes.V25})
     void shouldPatchBodiesWhenTheMethodStartsWithALoop(int version) throws Exception {
         rules.replaceIf(PATCHED + ".countDown(J)J", Hooks.class, "isNegative", "negate");
         rules.onEntry(PATCHED + ".log(Ljava/lang/StringBuilder;)V", Hooks.class, "entered");
@@ -204,12 +204,6 @@ class RewriterTest {
                 .optional();
         rules.replaceIf("java/util/OtherTimer.rare(J)J", Hooks.class, "isNegative", "negate")
                 .optional();
-        rules.replaceIf("java/util/Timer.future(J)J", Hooks.class, "isNegative", "negate")
-                .since(999);
-        rules.replaceIf("java/util/Timer.past(J)J", Hooks.class, "isNegative", "negate")
-                .until(11);
-        rules.replaceIf("java/util/Timer.either(J)J", Hooks.class, "isNegative", "negate")
-                .or(rules.replaceIf("java/util/Timer.or(J)J", Hooks.class, "isNegative", "negate"));
         rules.redirect("java/lang/System.picoTime()J", Hooks.class, "time");
         rules.redirect("java/lang/System.nanoTime()J", Hooks.class, "time").onlyInJdk("java/util/Timer");
         rules.redirect("java/lang/System.currentTimeMillis()J", Hooks.class, "time")
@@ -221,7 +215,6 @@ class RewriterTest {
                 .containsExactly(
                         "the method java/util/Timer.gone(J)J",
                         "the method java/util/Timer.rare(J)J",
-                        "the method java/util/Timer.either(J)J",
                         "the method java/lang/System.picoTime()J",
                         "a call of java/lang/System.nanoTime()J in java/util/Timer");
         assertThat(List.of("java/util/Timer$1", "java/util/TimerTask")).allMatch(rules::coversJdkClass);

@@ -23,8 +23,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** The JDK's executors, timers and shared pools in virtual time. */
 class ExecutorsTest {
@@ -139,11 +137,9 @@ class ExecutorsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void shouldRunVirtualThreads() {
         programs.passes(() -> {
-            ExecutorService pool = (ExecutorService)
-                    Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+            ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
             Callable<Boolean> work = () -> {
                 Thread.sleep(10_000);
                 return Task.current() != null;

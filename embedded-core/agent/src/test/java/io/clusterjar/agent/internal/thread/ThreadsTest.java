@@ -185,18 +185,20 @@ class ThreadsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Libraries still call Thread.getId.
     void shouldNumberThreadsPerProcess() {
         programs.passes(() -> {
             List<String> seen = new ArrayList<>();
             for (String name : List.of("app-2", "app-3")) {
                 scheduler().startProcess(name).start("main", () -> {
                     Thread pooled = Executors.defaultThreadFactory().newThread(() -> {});
-                    seen.add(Thread.currentThread().getId() + " " + new Thread(() -> {}).getName() + " "
+                    Thread self = Thread.currentThread();
+                    seen.add(self.threadId() + " " + self.getId() + " " + new Thread(() -> {}).getName() + " "
                             + pooled.getName());
                 });
             }
             Thread.sleep(1);
-            assertThat(seen).containsExactly("1 Thread-0 pool-1-thread-1", "1 Thread-0 pool-1-thread-1");
+            assertThat(seen).containsExactly("1 1 Thread-0 pool-1-thread-1", "1 1 Thread-0 pool-1-thread-1");
             assertThat(Runtime.getRuntime().availableProcessors()).isEqualTo(2);
         });
     }
