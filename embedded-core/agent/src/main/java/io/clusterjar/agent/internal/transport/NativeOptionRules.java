@@ -41,7 +41,7 @@ public final class NativeOptionRules {
         rules.visitLibrary(options::visitorFor);
     }
 
-    /** Leaves a client alone if its version has no such option. A native event loop that remains fails the run. */
+    /** Leaves Redisson alone if it creates its event loops otherwise. A native one then fails the run. */
     private ClassVisitor visitorFor(ClassVisitor next, ClassContext context) {
         String name = context.name();
         if (name.endsWith(CHANNEL + NIO_CONFIG)) {
@@ -49,9 +49,8 @@ public final class NativeOptionRules {
             return methods(next, (method, code) -> isOptionAccessor(method) ? translateOption(code, channel) : code);
         }
         return switch (name) {
-            case "io/lettuce/core/ConnectionBuilder" ->
-                context.mentions("TcpUserTimeout") ? methods(next, (_, code) -> offerUserTimeout(code, name)) : next;
-            case "org/redisson/connection/ServiceManager", "org/redisson/connection/MasterSlaveConnectionManager" ->
+            case "io/lettuce/core/ConnectionBuilder" -> methods(next, (_, code) -> offerUserTimeout(code, name));
+            case "org/redisson/connection/ServiceManager" ->
                 context.mentions(EPOLL_GROUP) ? methods(next, (_, code) -> useNioEventLoops(code, name)) : next;
             case "org/redisson/client/RedisClient" -> methods(next, (_, code) -> useNioChannels(code));
             default -> next;
