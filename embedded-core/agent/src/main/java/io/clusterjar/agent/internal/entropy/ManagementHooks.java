@@ -39,23 +39,23 @@ public final class ManagementHooks {
     }
 
     public static RuntimeMXBean getRuntimeMXBean() {
-        return getPlatformMXBeans(RuntimeMXBean.class).get(0);
+        return getPlatformMXBeans(RuntimeMXBean.class).getFirst();
     }
 
     public static OperatingSystemMXBean getOperatingSystemMXBean() {
-        return getPlatformMXBeans(OperatingSystemMXBean.class).get(0);
+        return getPlatformMXBeans(OperatingSystemMXBean.class).getFirst();
     }
 
     public static MemoryMXBean getMemoryMXBean() {
-        return getPlatformMXBeans(MemoryMXBean.class).get(0);
+        return getPlatformMXBeans(MemoryMXBean.class).getFirst();
     }
 
     public static ThreadMXBean getThreadMXBean() {
-        return getPlatformMXBeans(ThreadMXBean.class).get(0);
+        return getPlatformMXBeans(ThreadMXBean.class).getFirst();
     }
 
     public static ClassLoadingMXBean getClassLoadingMXBean() {
-        return getPlatformMXBeans(ClassLoadingMXBean.class).get(0);
+        return getPlatformMXBeans(ClassLoadingMXBean.class).getFirst();
     }
 
     public static @Nullable CompilationMXBean getCompilationMXBean() {
@@ -76,7 +76,7 @@ public final class ManagementHooks {
 
     public static <T extends PlatformManagedObject> @Nullable T getPlatformMXBean(Class<T> type) {
         List<T> beans = getPlatformMXBeans(type);
-        return beans.isEmpty() ? null : beans.get(0);
+        return beans.isEmpty() ? null : beans.getFirst();
     }
 
     /** Returns at most one bean to a process, because the number of pools and collectors depends on the JVM. */

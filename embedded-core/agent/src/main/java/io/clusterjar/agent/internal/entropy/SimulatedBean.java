@@ -196,27 +196,21 @@ final class SimulatedBean implements InvocationHandler {
     }
 
     private @Nullable ObjectName objectName() throws MalformedObjectNameException {
-        if (real instanceof MemoryPoolMXBean) {
-            return new ObjectName("java.lang:type=MemoryPool,name=" + POOL);
-        }
-        if (real instanceof BufferPoolMXBean) {
-            return new ObjectName("java.nio:type=BufferPool,name=" + name());
-        }
-        return real instanceof MemoryManagerMXBean
-                ? new ObjectName("java.lang:type=GarbageCollector,name=" + COLLECTOR)
-                : null;
+        return switch (real) {
+            case MemoryPoolMXBean _ -> new ObjectName("java.lang:type=MemoryPool,name=" + POOL);
+            case BufferPoolMXBean _ -> new ObjectName("java.nio:type=BufferPool,name=" + name());
+            case MemoryManagerMXBean _ -> new ObjectName("java.lang:type=GarbageCollector,name=" + COLLECTOR);
+            default -> null;
+        };
     }
 
     private @Nullable String name() {
-        if (real instanceof RuntimeMXBean runtime) {
-            return HostHooks.runtimeName(runtime);
-        }
-        if (real instanceof MemoryPoolMXBean) {
-            return POOL;
-        }
-        if (real instanceof BufferPoolMXBean) {
-            return "direct";
-        }
-        return real instanceof MemoryManagerMXBean ? COLLECTOR : null;
+        return switch (real) {
+            case RuntimeMXBean runtime -> HostHooks.runtimeName(runtime);
+            case MemoryPoolMXBean _ -> POOL;
+            case BufferPoolMXBean _ -> "direct";
+            case MemoryManagerMXBean _ -> COLLECTOR;
+            default -> null;
+        };
     }
 }

@@ -73,7 +73,7 @@ final class AbortState {
             return;
         }
         cause = error;
-        if (savepoints.isEmpty() || !rollBackTo(savepoints.get(savepoints.size() - 1))) {
+        if (savepoints.isEmpty() || !rollBackTo(savepoints.getLast())) {
             connection.rollback();
         }
         if (connection.getAutoCommit()) {

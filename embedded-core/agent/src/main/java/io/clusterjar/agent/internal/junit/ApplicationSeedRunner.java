@@ -110,7 +110,7 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
         List<Step> after = afterEach(objects);
         return application.driver(new Driver(method.getName(), (loader, instances) -> {
             try {
-                String type = objects.get(objects.size() - 1).getClass().getName();
+                String type = objects.getLast().getClass().getName();
                 SqlWarnings.of(instances.run()).onTestStart(type + "." + method.getName() + "()");
                 new ReloadedTest(loader, instances, objects).run(beforeAndTest, after);
                 if (isOriginal && checksAlone) {

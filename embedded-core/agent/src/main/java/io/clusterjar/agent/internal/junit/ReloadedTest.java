@@ -35,7 +35,7 @@ final class ReloadedTest {
             Class<?> type = loader.reload(original.getClass());
             Object copy = objects.isEmpty()
                     ? Constructors.create(type)
-                    : Constructors.create(type, objects.get(objects.size() - 1));
+                    : Constructors.create(type, objects.getLast());
             copyInjectedFields(original, copy);
             objects.add(copy);
         }

@@ -24,7 +24,7 @@ final class RunParameters {
     static Object resolve(Class<?> type, Instances instances) {
         Run run = instances.run();
         for (Object candidate :
-                new Object[] {instances, instances.all().get(0), run, run.history(), run.deployment()}) {
+                new Object[] {instances, instances.all().getFirst(), run, run.history(), run.deployment()}) {
             if (type.isInstance(candidate)) {
                 return candidate;
             }

@@ -241,8 +241,8 @@ public final class Scheduler {
             }
             runtime.trace().event(task.process().name(), task.name(), "runs", task.ordinal());
         }
-        ready.set(best, ready.get(ready.size() - 1));
-        ready.remove(ready.size() - 1);
+        ready.set(best, ready.getLast());
+        ready.removeLast();
         return task;
     }
 

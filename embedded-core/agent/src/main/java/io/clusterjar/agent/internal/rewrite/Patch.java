@@ -73,6 +73,6 @@ public final class Patch {
                 return;
             }
         }
-        throw new IllegalStateException("No overload of " + overloads.get(0).method() + " fits " + target);
+        throw new IllegalStateException("No overload of " + overloads.getFirst().method() + " fits " + target);
     }
 }

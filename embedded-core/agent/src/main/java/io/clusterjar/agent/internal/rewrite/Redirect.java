@@ -42,6 +42,6 @@ public final class Redirect {
                 return hook;
             }
         }
-        throw new IllegalStateException("No overload of " + overloads.get(0).method() + " can replace " + target);
+        throw new IllegalStateException("No overload of " + overloads.getFirst().method() + " can replace " + target);
     }
 }

@@ -115,7 +115,7 @@ public final class Rules {
         if (overloads.size() > 1) {
             throw new IllegalArgumentException("hook=" + hookClass.getName() + "." + name + " must not be overloaded");
         }
-        return overloads.get(0);
+        return overloads.getFirst();
     }
 
     /** Returns every registered hook. */

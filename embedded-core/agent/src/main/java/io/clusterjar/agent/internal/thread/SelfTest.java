@@ -65,7 +65,7 @@ public final class SelfTest {
                 .duration(Duration.ofSeconds(1))
                 .workload(run -> Scheduler.of(run).startProcess("self-test").start("main", () -> {
                     while (!pending.isEmpty()
-                            && Objects.requireNonNull(checks.get(pending.get(0)))
+                            && Objects.requireNonNull(checks.get(pending.getFirst()))
                                     .call()) {
                         pending.remove(0);
                     }
@@ -73,7 +73,7 @@ public final class SelfTest {
                 .runSeed(1);
         if (!pending.isEmpty() || !result.passed()) {
             throw new IllegalStateException(
-                    "The self-test failed" + (pending.isEmpty() ? "" : ": " + pending.get(0) + " is not simulated"),
+                    "The self-test failed" + (pending.isEmpty() ? "" : ": " + pending.getFirst() + " is not simulated"),
                     result.violation().orElse(null));
         }
     }
