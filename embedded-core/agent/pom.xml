@@ -22,6 +22,8 @@
     <test.forks>2</test.forks>
     <!-- The previous major version of Lettuce, which uses Netty 4.1. -->
     <lettuce.older.version>6.8.2.RELEASE</lettuce.older.version>
+    <!-- The agent also runs on JUnit 5, so it compiles against it. The modules tests/agent-* use JUnit 6. -->
+    <junit.version>5.14.5</junit.version>
     <awaitility.version>4.4.1</awaitility.version>
   </properties>
 
@@ -200,7 +202,7 @@
   <profiles>
     <!-- Runs the compiled Lettuce tests again with Lettuce 6, and the start of a servlet application with Boot 3.5. -->
     <profile>
-      <id>slow</id>
+      <id>long</id>
       <build>
         <plugins>
           <plugin>

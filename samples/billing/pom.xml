@@ -17,6 +17,7 @@
   <description>A service with six classic bugs, and the simulations that find them.</description>
 
   <properties>
+    <java.version>25</java.version>
     <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
     <excludedGroups>slow,long</excludedGroups>
     <!-- Optional: short test runs are faster with these options. -->
@@ -67,6 +68,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>required-tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Defines a property with the path of each dependency. Surefire needs that of the agent. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -96,8 +120,15 @@
     <profile>
       <id>slow</id>
       <properties>
-        <excludedGroups/>
+        <excludedGroups>long</excludedGroups>
         <forkCount>2</forkCount>
+      </properties>
+    </profile>
+    <!-- Optional: -Pslow,long also finds and shrinks each bug under random faults. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
     <!-- Optional: clusterjar's benchmarks run this service with the libraries in target/lib. -->

@@ -21,8 +21,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The version that Spring Boot manages. -->
-    <h2.version>2.5.252</h2.version>
+    <!-- The billing sample tests the version that Spring Boot manages. -->
+    <h2.version>2.6.260</h2.version>
   </properties>
 
   <dependencies>
