@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Runs plans and mixes against real instances. */
 class InstanceFaultsTest {
     private static final ApplicationWorkload TICKER =
-            ApplicationWorkload.of(Ticker.class).instances(2);
+            Workloads.of(Ticker.class).instances(2);
     private static final Simulation STANDALONE = Simulation.of(EmbeddedRedis.builder());
 
     /** Reports each tick that its clock does not show one second after the last. It fails if the gap exceeds 30 s. */
@@ -139,7 +139,7 @@ class InstanceFaultsTest {
     @Test
     void shouldShowTheFirstDifferentWriteWhenStateSurvivesARun() {
         Simulation simulation = STANDALONE
-                .workload(ApplicationWorkload.of(Leaky.class))
+                .workload(Workloads.of(Leaky.class))
                 .invariants(new SharedCounter("counter", new AtomicInteger()));
 
         SeedResult result = simulation.runSeed(1);
@@ -180,7 +180,7 @@ class InstanceFaultsTest {
     @Test
     @Tag("slow")
     void shouldExposeLettuceToTheFaultsThatTheStandardMixAdds() {
-        ApplicationWorkload counter = ApplicationWorkload.of(Counter.class);
+        ApplicationWorkload counter = Workloads.of(Counter.class);
         Simulation cluster = Simulation.of(EmbeddedCluster.builder().masters(3)).workload(counter);
         FaultPlan moved = FaultPlan.parse("@1s+0s address master(visits) permanent=true");
         FaultPlan lost = FaultPlan.parse("@1s+30s request all access=writes client=app-1 nth=1 drop=before-reply");

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.SimulatedApplication;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
@@ -196,7 +196,7 @@ class BackgroundWorkTest {
     void shouldLetTheSeedDecideWhetherTheFirstReadsAreStale() {
         Simulation simulation = Simulation.of(EmbeddedRedis.builder().replicas(1))
                 .endsWithThreads()
-                .workload(ApplicationWorkload.of(Worker.class).scenario(ReadsAtOnce.class));
+                .workload(Workloads.of(Worker.class).scenario(ReadsAtOnce.class));
 
         assertThat(IntStream.rangeClosed(1, 10)
                         .mapToObj(seed -> simulation
@@ -209,7 +209,7 @@ class BackgroundWorkTest {
     @Test
     void shouldNameTheReplicaWhenAReadWasStale() {
         SeedResult result = Simulation.of(EmbeddedRedis.builder().replicas(1))
-                .workload(ApplicationWorkload.of(Worker.class).scenario(ReadsItsWrites.class))
+                .workload(Workloads.of(Worker.class).scenario(ReadsItsWrites.class))
                 .runSeed(1, FaultPlan.NONE);
 
         assertThat(result.report())

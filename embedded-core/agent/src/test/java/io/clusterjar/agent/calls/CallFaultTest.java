@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.InstanceDownException;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.SimulatedApplication;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.agent.clients.Deployments;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
@@ -154,7 +154,7 @@ class CallFaultTest {
         Simulation simulation = Deployments.of(STANDALONE)
                 .faults(FaultMix.of(FaultMix.Kind.CALL_CRASH, FaultMix.Kind.APP_SKEW)
                         .perMinute(30))
-                .workload(ApplicationWorkload.of(Counter.class).instances(2).scenario(Visits.class));
+                .workload(Workloads.of(Counter.class).instances(2).scenario(Visits.class));
 
         SeedResult shrunk = simulation.shrink(simulation.runSeed(1), 20).after();
 
@@ -177,7 +177,7 @@ class CallFaultTest {
             call clients action=pause seed=1 pattern=x  | cannot be combined
             """)
     void shouldRefuseAStepThatCannotWork(String fault, String message) {
-        Simulation simulation = Deployments.of(STANDALONE).workload(ApplicationWorkload.of(Idle.class));
+        Simulation simulation = Deployments.of(STANDALONE).workload(Workloads.of(Idle.class));
 
         assertThatThrownBy(() -> simulation.runSeed(1, FaultPlan.parse("@1s+1s " + fault)))
                 .hasMessageContaining(message);

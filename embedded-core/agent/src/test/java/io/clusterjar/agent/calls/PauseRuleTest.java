@@ -9,6 +9,7 @@ import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.Scenario;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -30,7 +31,7 @@ class PauseRuleTest {
     private static final int PERIODS = 10;
 
     private final ApplicationWorkload workload =
-            ApplicationWorkload.of(Counter.class).scenario(Rounds.class);
+            Workloads.of(Counter.class).scenario(Rounds.class);
 
     /** Loses the views that arrive between the two calls of its job. */
     public static class Counter implements Application {
@@ -74,8 +75,15 @@ class PauseRuleTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
-    @CsvSource({"100, 15", "1000, 100", "1000, 150", "1000, 198", "2000, 330", "5000, 495", "30000, 400"})
+    @CsvSource({"1000, 100", "1000, 150", "2000, 330", "30000, 400"})
+    void shouldFindALostUpdateWithOtherPeriods(String periodMs, String pauseMs) {
+        shouldFindALostUpdateWithMostSeeds(periodMs, pauseMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 15", "1000, 198", "5000, 495"})
     void shouldFindALostUpdateWithMostSeeds(String periodMs, String pauseMs) {
         Simulation simulation = Simulation.of(EmbeddedRedis.builder())
                 .duration(Duration.ofMinutes(10))

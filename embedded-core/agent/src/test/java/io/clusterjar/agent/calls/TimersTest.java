@@ -9,6 +9,7 @@ import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.Scenario;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -34,7 +35,7 @@ class TimersTest {
     private static final int SEEDS = 10;
 
     private final ApplicationWorkload workload =
-            ApplicationWorkload.of(Service.class).scenario(Checks.class);
+            Workloads.of(Service.class).scenario(Checks.class);
 
     /** Makes one call in each job and request. The side that the property {@code twoCalls} names reads first. */
     public static class Service implements Application {
@@ -147,7 +148,7 @@ class TimersTest {
     @ParameterizedTest
     @ValueSource(strings = {"flush", "timer", "quota", "fixed delay"})
     void shouldPassWhenJobsAndRequestsMakeOneCall(String check) {
-        assertThat(failures(check, "none", Tier.select(1, check.equals("fixed delay") ? 3 : SEEDS)))
+        assertThat(failures(check, "none", Tier.select(1, 2, check.equals("fixed delay") ? 3 : SEEDS)))
                 .isEmpty();
     }
 
@@ -156,7 +157,7 @@ class TimersTest {
     void shouldPassWhenDelaysAreOff(String check) {
         System.setProperty(PROPERTY, "false");
 
-        assertThat(failures(check, "job", Tier.select(1, 3))).isEmpty();
+        assertThat(failures(check, "job", Tier.select(1, 1, 3))).isEmpty();
     }
 
     @Test

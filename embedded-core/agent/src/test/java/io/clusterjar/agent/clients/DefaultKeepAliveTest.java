@@ -8,12 +8,12 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.SimulatedApplication;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.lettuce.core.RedisClient;
@@ -74,7 +74,7 @@ class DefaultKeepAliveTest {
     void shouldSubscribeAgainWhenTheStandardFaultsHaveEnded() {
         Deployments.of(DeploymentType.STANDALONE)
                 .faults(FaultMix.standard())
-                .workload(ApplicationWorkload.of(Subscriber.class).scenario(Recovery.class))
+                .workload(Workloads.of(Subscriber.class).scenario(Recovery.class))
                 .seeds("1.." + Integer.getInteger("clusterjar.test.seeds", 3))
                 .run()
                 .assertPassed();

@@ -9,6 +9,7 @@ import io.clusterjar.agent.Application;
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.simulation.SeedResult;
@@ -24,7 +25,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 
 class JedisTest {
-    private static final ApplicationWorkload COUNTER = ApplicationWorkload.of(JedisApp.class);
+    private static final ApplicationWorkload COUNTER = Workloads.of(JedisApp.class);
 
     @ParameterizedTest
     @EnumSource
@@ -67,7 +68,7 @@ class JedisTest {
     void shouldWaitForAndEvictPooledConnectionsInVirtualTime() {
         Simulation simulation = Deployments.of(DeploymentType.STANDALONE)
                 .duration(Duration.ofMinutes(2))
-                .workload(ApplicationWorkload.of(Borrowing.class));
+                .workload(Workloads.of(Borrowing.class));
 
         for (long seed = 1; seed <= 2; seed++) { // the evictor's thread is static
             SeedResult result = simulation.runSeed(seed, FaultPlan.parse(""));
@@ -95,7 +96,7 @@ class JedisTest {
     void shouldNameTheInstanceWhoseRetryExecutedTwice() {
         SeedResult result = Simulation.of(EmbeddedCluster.builder().recordRequests(true))
                 .duration(Duration.ofSeconds(10))
-                .workload(ApplicationWorkload.of(Incrementing.class))
+                .workload(Workloads.of(Incrementing.class))
                 .runSeed(1, FaultPlan.parse("@1s+3s pause master(b)"));
 
         Deployments.assertPassed(result);

@@ -11,10 +11,12 @@ import io.clusterjar.agent.Application;
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandTimeoutException;
@@ -33,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Also runs with Lettuce 6.8 and Netty 4.1. */
 class LettuceTest {
-    private static final ApplicationWorkload COUNTER = ApplicationWorkload.of(LettuceApp.class);
+    private static final ApplicationWorkload COUNTER = Workloads.of(LettuceApp.class);
 
     private static StatefulRedisClusterConnection<String, String> connect(Instance instance) {
         LettuceApp.silenceLogs();
@@ -42,7 +44,7 @@ class LettuceTest {
     }
 
     private static Simulation simulate(Class<? extends Application> application, Duration duration) {
-        return Deployments.of(CLUSTER).duration(duration).workload(ApplicationWorkload.of(application));
+        return Deployments.of(CLUSTER).duration(duration).workload(Workloads.of(application));
     }
 
     @ParameterizedTest
@@ -51,7 +53,7 @@ class LettuceTest {
         Deployments.assertRecovers(type, COUNTER.property(LettuceApp.API, api));
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "CLUSTER, async", "CLUSTER, reactive",
@@ -93,7 +95,7 @@ class LettuceTest {
     void shouldSpendExactlyFourMinutesOnFourAttemptsWhenPartitioned() {
         Simulation simulation = simulate(Retrying.class, Duration.ofSeconds(245));
 
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= Tier.select(1, 1, 3); seed++) {
             SeedResult result = simulation.runSeed(seed, FaultPlan.parse("@1s+244s isolate client(app-1)"));
 
             assertPassed(result);
@@ -208,7 +210,7 @@ class LettuceTest {
                         .nodeTimeout(Duration.ofSeconds(2))
                         .recordRequests(true))
                 .duration(Duration.ofSeconds(15))
-                .workload(ApplicationWorkload.of(WritingToMinority.class))
+                .workload(Workloads.of(WritingToMinority.class))
                 .runSeed(1, FaultPlan.parse("@1s+10s isolate master(b),client(app-1)"));
 
         assertPassed(result);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -68,7 +68,7 @@ class LettuceUserTimeoutTest {
     private static Set<String> play(String via) {
         SeedResult result = Deployments.of(DeploymentType.STANDALONE)
                 .duration(ofSeconds(40))
-                .workload(ApplicationWorkload.of(Sender.class).property("via", via))
+                .workload(Workloads.of(Sender.class).property("via", via))
                 .runSeed(1, FaultPlan.parse("@1s+39s isolate client(app-1)"));
 
         Deployments.assertPassed(result);

@@ -7,6 +7,7 @@ import io.clusterjar.agent.Application;
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
@@ -18,9 +19,9 @@ import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 
 class RedissonTest {
-    private static final ApplicationWorkload COUNTER = ApplicationWorkload.of(RedissonApp.class);
+    private static final ApplicationWorkload COUNTER = Workloads.of(RedissonApp.class);
     private static final ApplicationWorkload HOLDERS =
-            ApplicationWorkload.of(Holder.class).instances(2);
+            Workloads.of(Holder.class).instances(2);
 
     @Tag("slow")
     @ParameterizedTest

@@ -4,9 +4,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -62,7 +62,7 @@ class RedissonUserTimeoutTest {
     void shouldCloseTheConnectionWhenACommandIsNotAcknowledged(String mode, String expected) {
         SeedResult result = Deployments.of(DeploymentType.STANDALONE)
                 .duration(ofSeconds(12))
-                .workload(ApplicationWorkload.of(Sender.class).property("mode", mode))
+                .workload(Workloads.of(Sender.class).property("mode", mode))
                 .runSeed(1, FaultPlan.parse("@1s+11s isolate client(app-1)"));
 
         Deployments.assertPassed(result);

@@ -3,9 +3,9 @@ package io.clusterjar.agent.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.agent.Application;
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class RequestLoopTest {
     void shouldLetVirtualTimePassWhenAThreadSendsRequestsWithoutAPause() {
         Deployments.assertPassed(Deployments.of(DeploymentType.STANDALONE)
                 .duration(Duration.ofSeconds(2))
-                .workload(ApplicationWorkload.of(Polling.class))
+                .workload(Workloads.of(Polling.class))
                 .runSeed(1, FaultPlan.parse("")));
     }
 

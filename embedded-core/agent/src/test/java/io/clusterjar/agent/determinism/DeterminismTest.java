@@ -16,6 +16,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares runs of unmodified clients with recorded trace hashes, which must hold on every JDK and machine.
@@ -62,7 +63,7 @@ class DeterminismTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("parallelStacks")
     void shouldGiveTheSameTracesInAnotherOrderAndInParallel(Stack stack) throws Exception {
         Simulation simulation = stack.simulation();
 
@@ -74,10 +75,18 @@ class DeterminismTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("sentinelStacks")
     void shouldRepeatARunAgainstSentinels(Stack stack) {
-        assertThat(Reruns.firstDifference(stack.simulation(DeploymentType.SENTINEL), 1))
+        assertThat(Reruns.firstDifference(stack.inSharedLoaders(DeploymentType.SENTINEL), 1))
                 .isEmpty();
+    }
+
+    static List<Stack> parallelStacks() {
+        return Tier.isLong() ? List.of(Stack.values()) : List.of(Stack.LETTUCE);
+    }
+
+    static List<Stack> sentinelStacks() {
+        return Tier.isLong() ? List.of(Stack.values()) : List.of(Stack.JEDIS);
     }
 
     private static List<String> lines(Simulation simulation, List<Long> seeds, int threads) throws Exception {

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.clusterjar.agent.clients.Deployments;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs leave nothing behind, although killed instances close nothing. {@link SeedSweep} checks more seeds. */
 @Tag("slow")
@@ -25,8 +27,13 @@ class LeakTest {
     /** A field, so that the class loader and its caches stay reachable while they are measured. */
     private Simulation simulation;
 
+    /** The Spring application includes Lettuce. */
+    static List<Stack> stacks() {
+        return Tier.isLong() ? List.of(Stack.values()) : List.of(Stack.SPRING);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("stacks")
     void shouldHoldNoMoreAfterManySeedsThanBefore(Stack stack) throws Exception {
         Footprint before = Footprint.measure();
         simulation = stack.simulation().duration(Duration.ofSeconds(10));

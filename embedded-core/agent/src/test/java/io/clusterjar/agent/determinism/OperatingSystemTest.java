@@ -11,11 +11,13 @@ import io.clusterjar.agent.clients.LettuceApp;
 import io.clusterjar.agent.clients.RedissonApp;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Netty has branches for Windows and macOS. A replay line from a Linux build must also work there. */
 class OperatingSystemTest {
@@ -32,9 +34,13 @@ class OperatingSystemTest {
         }
     }
 
+    static List<String> clients() {
+        return Tier.isLong() ? List.of("lettuce", "redisson") : List.of("lettuce");
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"lettuce", "redisson"})
+    @MethodSource("clients")
     void shouldGiveTheSameTraceWhenNettyDetectsAnotherSystem(String client) {
         long linux = traceHash(client, "Linux");
 

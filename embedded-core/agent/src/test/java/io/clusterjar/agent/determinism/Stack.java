@@ -2,6 +2,7 @@ package io.clusterjar.agent.determinism;
 
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.DeploymentType;
+import io.clusterjar.agent.Workloads;
 import io.clusterjar.agent.clients.Deployments;
 import io.clusterjar.agent.clients.JedisApp;
 import io.clusterjar.agent.clients.LettuceApp;
@@ -27,13 +28,19 @@ enum Stack {
 
     /** Returns a simulation with new class loaders. Its runs share them. */
     Simulation simulation(DeploymentType type) {
-        return Deployments.of(type)
-                .duration(DURATION)
-                .faults(FaultMix.standard())
-                .workload(ApplicationWorkload.of(application).instances(2));
+        return simulation(type, ApplicationWorkload.of(application));
     }
 
     Simulation simulation() {
         return simulation(DeploymentType.CLUSTER);
+    }
+
+    /** Returns a simulation in the class loaders that other tests use too. */
+    Simulation inSharedLoaders(DeploymentType type) {
+        return simulation(type, Workloads.of(application));
+    }
+
+    private static Simulation simulation(DeploymentType type, ApplicationWorkload workload) {
+        return Deployments.of(type).duration(DURATION).faults(FaultMix.standard()).workload(workload.instances(2));
     }
 }

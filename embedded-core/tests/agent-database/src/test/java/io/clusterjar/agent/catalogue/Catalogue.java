@@ -3,6 +3,7 @@ package io.clusterjar.agent.catalogue;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.agent.ApplicationWorkload;
+import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
@@ -13,8 +14,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Runs the rows, all in one class loader. The main method needs the agent, and prints the detection rates as a Markdown
- * table. It reads these system properties:
+ * Runs the rows, which share class loaders. The main method needs the agent, and prints the detection rates as a
+ * Markdown table. It reads these system properties:
  *
  * <ul>
  *   <li>{@code catalogue.rows}: a regular expression to find in the name or the kind of a {@link Bug}
@@ -27,6 +28,9 @@ import java.util.regex.Pattern;
 public final class Catalogue {
     private final ApplicationWorkload service =
             ApplicationWorkload.of(Service.class).instances(2).scenario(Traffic.class);
+
+    /** A field, because a further service needs its own class loaders. */
+    private final ApplicationWorkload withPartner = service.service("partner", ApplicationWorkload.of(Partner.class));
 
     /** What to run: a bug or its twin, with or without the mix. */
     record Trial(Bug bug, boolean twin, boolean faults) {
@@ -43,18 +47,22 @@ public final class Catalogue {
         }
     }
 
-    /** Returns a simulation that fails if the rule is broken, so that it can be reported, replayed and shrunk. */
-    Simulation simulation(Trial trial) {
-        return simulation(trial, service);
+    /** Runs a seed once, and fails it if the rule is broken. {@code runSeed} would repeat a failure in a new loader. */
+    SeedResult playOnce(Trial trial, int seed) {
+        ApplicationWorkload workload = workload(trial);
+        try (PreparedRun run = simulation(trial, workload).prepare(seed)) {
+            return run.play(workload);
+        }
     }
 
-    private static Simulation simulation(Trial trial, ApplicationWorkload base) {
+    private ApplicationWorkload workload(Trial trial) {
+        return (trial.bug().setup == Bug.Setup.HTTP ? withPartner : service)
+                .property("bug", trial.bug().name())
+                .property("twin", Boolean.toString(trial.twin()));
+    }
+
+    private static Simulation simulation(Trial trial, ApplicationWorkload workload) {
         Bug bug = trial.bug();
-        ApplicationWorkload workload =
-                base.property("bug", bug.name()).property("twin", Boolean.toString(trial.twin()));
-        if (bug.setup == Bug.Setup.HTTP) {
-            workload = workload.service("partner", ApplicationWorkload.of(Partner.class));
-        }
         Simulation deployment = bug.setup == Bug.Setup.SENTINEL
                 ? Simulation.of(EmbeddedSentinel.builder().replicas(2))
                 : Simulation.of(EmbeddedRedis.builder().replicas(bug.setup == Bug.Setup.REPLICA ? 1 : 0));
@@ -74,7 +82,7 @@ public final class Catalogue {
      * @throws AssertionError if a run fails for another reason, or no request succeeds in any run
      */
     List<Integer> failingSeeds(Trial trial, int seeds, int maxFound) {
-        Simulation simulation = simulation(trial, service.property("counting", "true"));
+        Simulation simulation = simulation(trial, workload(trial).property("counting", "true"));
         List<Integer> found = new ArrayList<>();
         boolean served = false;
         for (int seed = 1; seed <= seeds && found.size() < maxFound; seed++) {
@@ -118,6 +126,6 @@ public final class Catalogue {
                 bug.kind.name().toLowerCase(Locale.ROOT),
                 found.size(),
                 seeds,
-                found.isEmpty() ? "-" : found.get(0));
+                found.isEmpty() ? "-" : found.getFirst());
     }
 }

@@ -39,7 +39,7 @@ class CatalogueTest {
             })
     void shouldTellABugFromItsTwin(Bug bug) {
         assertFound(bug);
-        assertPasses(Trial.correct(bug), 3);
+        assertPasses(Trial.correct(bug), 1);
     }
 
     @Tag("long")
@@ -48,7 +48,7 @@ class CatalogueTest {
     void shouldFailOnTheRuleOfEveryBug(Bug bug) {
         int seed = assertFound(bug);
 
-        SeedResult result = catalogue.simulation(Trial.wrong(bug)).runSeed(seed);
+        SeedResult result = catalogue.playOnce(Trial.wrong(bug), seed);
 
         assertThat(result.violation().orElseThrow().invariant()).isEqualTo(Traffic.RULE);
     }
@@ -56,10 +56,13 @@ class CatalogueTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    @Timeout(value = 15, unit = TimeUnit.MINUTES) // A case runs 105 simulations, beside the other legs of CI.
+    @Timeout(value = 15, unit = TimeUnit.MINUTES) // A case runs up to 105 simulations, beside the other legs of CI.
     void shouldPassEveryTwin(Bug bug) {
-        assertPasses(Trial.correct(bug), 100);
-        assertPasses(Trial.correct(bug).withFaults(bug.kind == Bug.Kind.RACE), 5);
+        Trial twin = Trial.correct(bug);
+        assertPasses(twin, 100);
+        if (bug.kind == Bug.Kind.RACE || bug.kind == Bug.Kind.FAULT) {
+            assertPasses(twin.withFaults(!twin.faults()), 5);
+        }
     }
 
     @Tag("long")
@@ -76,7 +79,7 @@ class CatalogueTest {
     private int assertFound(Bug bug) {
         List<Integer> found = catalogue.failingSeeds(Trial.wrong(bug), bug.kind.seeds, 1);
         assertThat(found).as("seeds up to %d that find %s", bug.kind.seeds, bug).isNotEmpty();
-        return found.get(0);
+        return found.getFirst();
     }
 
     private void assertPasses(Trial trial, int seeds) {
