@@ -32,8 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs plans and mixes against real instances. */
 class InstanceFaultsTest {
-    private static final ApplicationWorkload TICKER =
-            Workloads.of(Ticker.class).instances(2);
+    private static final ApplicationWorkload TICKER = Workloads.of(Ticker.class).instances(2);
     private static final Simulation STANDALONE = Simulation.of(EmbeddedRedis.builder());
 
     /** Reports each tick that its clock does not show one second after the last. It fails if the gap exceeds 30 s. */

@@ -30,8 +30,7 @@ import redis.clients.jedis.Jedis;
 class PauseRuleTest {
     private static final int PERIODS = 10;
 
-    private final ApplicationWorkload workload =
-            Workloads.of(Counter.class).scenario(Rounds.class);
+    private final ApplicationWorkload workload = Workloads.of(Counter.class).scenario(Rounds.class);
 
     /** Loses the views that arrive between the two calls of its job. */
     public static class Counter implements Application {

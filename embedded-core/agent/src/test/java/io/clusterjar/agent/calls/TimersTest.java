@@ -34,8 +34,7 @@ class TimersTest {
     private static final String PROPERTY = "clusterjar.delay-jobs";
     private static final int SEEDS = 10;
 
-    private final ApplicationWorkload workload =
-            Workloads.of(Service.class).scenario(Checks.class);
+    private final ApplicationWorkload workload = Workloads.of(Service.class).scenario(Checks.class);
 
     /** Makes one call in each job and request. The side that the property {@code twoCalls} names reads first. */
     public static class Service implements Application {

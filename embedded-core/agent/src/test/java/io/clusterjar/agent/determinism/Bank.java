@@ -111,7 +111,9 @@ public final class Bank implements Application {
         for (int i = 1; i <= TELLERS; i++) {
             String teller = instance.name() + ":teller-" + i;
             instance.run()
-                    .thread("teller-" + i, () -> ScopedValue.where(TELLER, teller).call(() -> work(instance, teller)));
+                    .thread(
+                            "teller-" + i,
+                            () -> ScopedValue.where(TELLER, teller).call(() -> work(instance, teller)));
         }
     }
 
@@ -146,7 +148,8 @@ public final class Bank implements Application {
     /** Returns the change of the teller's balance. */
     private static int execute(Session session, Order order, long balance) throws IOException, InterruptedException {
         return switch (order) {
-            case Deposit(Amount(int cents)) when cents >= LIMIT_CENTS -> {
+            case Deposit(Amount(int cents))
+            when cents >= LIMIT_CENTS -> {
                 ScopedValue.where(TELLER, "manager").call(() -> book(session, cents));
                 yield 0;
             }
@@ -171,6 +174,7 @@ public final class Bank implements Application {
 
     /** Adds to the balance of the teller in scope, and returns it. */
     private static long book(Session session, int cents) throws IOException {
-        return Long.parseLong(session.send("INCRBY " + TELLER.get() + " " + cents).substring(1));
+        return Long.parseLong(
+                session.send("INCRBY " + TELLER.get() + " " + cents).substring(1));
     }
 }

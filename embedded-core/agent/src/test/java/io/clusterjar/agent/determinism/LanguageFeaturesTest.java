@@ -60,7 +60,8 @@ class LanguageFeaturesTest {
     void shouldReplayExactlyWhenTheJvmHasOtherIdentityHashes() throws Exception {
         SeedResult result = passed(bank().runSeed(1));
 
-        String printed = AgentJvm.run(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=3"), Replay.class, result.replayLine());
+        String printed = AgentJvm.run(
+                List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=3"), Replay.class, result.replayLine());
 
         assertThat(printed).isEqualTo(Long.toString(result.traceHash()));
     }

@@ -41,6 +41,9 @@ enum Stack {
     }
 
     private static Simulation simulation(DeploymentType type, ApplicationWorkload workload) {
-        return Deployments.of(type).duration(DURATION).faults(FaultMix.standard()).workload(workload.instances(2));
+        return Deployments.of(type)
+                .duration(DURATION)
+                .faults(FaultMix.standard())
+                .workload(workload.instances(2));
     }
 }

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * them to the agent would open them to every class on the class path.
  */
 public final class JdkAccess {
-    private static final MethodHandles.Lookup ISOLATED = (MethodHandles.Lookup) new IsolatedLoader().newSource().get();
+    private static final MethodHandles.Lookup ISOLATED =
+            (MethodHandles.Lookup) new IsolatedLoader().newSource().get();
 
     private JdkAccess() {}
 

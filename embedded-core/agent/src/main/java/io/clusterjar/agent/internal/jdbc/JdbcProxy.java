@@ -323,6 +323,7 @@ final class JdbcProxy implements InvocationHandler {
         return shared.link.call(request, shared.networkTimeoutMs);
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A killed thread passes here, and must not link a call site.
     private @Nullable Object call(Method method, @Nullable Object[] arguments) throws SQLException {
         try {
             return method.invoke(target, arguments);

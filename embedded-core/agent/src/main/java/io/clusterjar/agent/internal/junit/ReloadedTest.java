@@ -33,9 +33,7 @@ final class ReloadedTest {
         this.instances = instances;
         for (Object original : originals) {
             Class<?> type = loader.reload(original.getClass());
-            Object copy = objects.isEmpty()
-                    ? Constructors.create(type)
-                    : Constructors.create(type, objects.getLast());
+            Object copy = objects.isEmpty() ? Constructors.create(type) : Constructors.create(type, objects.getLast());
             copyInjectedFields(original, copy);
             objects.add(copy);
         }

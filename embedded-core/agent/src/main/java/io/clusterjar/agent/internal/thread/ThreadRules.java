@@ -42,11 +42,11 @@ public final class ThreadRules {
         rules.redirect(THREAD + "setDefaultUncaughtExceptionHandler(" + HANDLER + ")V", hooks, "setDefaultHandler");
         rules.redirect(THREAD + "getDefaultUncaughtExceptionHandler()" + HANDLER, hooks, "getDefaultHandler");
         rules.replaceIf(
-                        "java/lang/ThreadBuilders.newVirtualThread(Ljava/util/concurrent/Executor;Ljava/lang/String;"
-                                + "ILjava/lang/Runnable;)Ljava/lang/Thread;",
-                        hooks,
-                        "isSimulated",
-                        "newVirtualThread");
+                "java/lang/ThreadBuilders.newVirtualThread(Ljava/util/concurrent/Executor;Ljava/lang/String;"
+                        + "ILjava/lang/Runnable;)Ljava/lang/Thread;",
+                hooks,
+                "isSimulated",
+                "newVirtualThread");
     }
 
     private static void waits(Rules rules) {

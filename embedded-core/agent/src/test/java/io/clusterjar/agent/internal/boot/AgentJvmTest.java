@@ -34,6 +34,7 @@ class AgentJvmTest {
 
     @Test
     void shouldPrintTheConfigurationWhenTheAgentIsMissing() throws Exception {
-        assertThat(AgentJvm.failWithoutAgent(Main.class)).contains("this JVM was started without it", "<argLine>", "tasks.test", "VM options");
+        assertThat(AgentJvm.failWithoutAgent(Main.class))
+                .contains("this JVM was started without it", "<argLine>", "tasks.test", "VM options");
     }
 }

@@ -16,7 +16,7 @@ class RedirectTableTest {
         RedirectTable table = new RedirectTable(rules);
 
         assertThat(rules.redirectsByName.values().stream().flatMap(List::stream))
-                .filteredOn(redirect -> redirect.application && redirect.versions.includeCurrent())
+                .filteredOn(redirect -> redirect.application)
                 .isNotEmpty()
                 .allSatisfy(redirect -> {
                     Member target = redirect.target;
