@@ -65,7 +65,7 @@ class SpringStartTest {
         @Override
         public void run(Instances instances) {
             Instance app = instances.any();
-            var unused = app.submit(() -> {
+            var _ = app.submit(() -> {
                 app.bean(ConfigurableApplicationContext.class).addApplicationListener(event -> {
                     if (event instanceof ContextClosedEvent) {
                         app.run().reached("closed");

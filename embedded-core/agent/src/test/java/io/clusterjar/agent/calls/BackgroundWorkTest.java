@@ -60,7 +60,7 @@ class BackgroundWorkTest {
                 jedis.del("views");
                 tookMs.add(System.currentTimeMillis() - startMs);
             };
-            var unused = Executors.newScheduledThreadPool(1)
+            var _ = Executors.newScheduledThreadPool(1)
                     .scheduleAtFixedRate(job, periodMs, periodMs, TimeUnit.MILLISECONDS);
         }
     }
@@ -71,7 +71,7 @@ class BackgroundWorkTest {
         app.run().sleep(Duration.ofMillis(phaseMs));
         long longestMs = 0;
         for (int round = 0; round < 60; round++) {
-            var unused = app.submit(() -> app.bean(Worker.class).view());
+            var _ = app.submit(() -> app.bean(Worker.class).view());
             long startMs = app.run().nowMs();
             app.run().sleep(Duration.ofSeconds(1));
             longestMs = Math.max(longestMs, app.run().nowMs() - startMs);
@@ -120,7 +120,7 @@ class BackgroundWorkTest {
         run.sleep(Duration.ofMillis(700));
         AtomicBoolean done = new AtomicBoolean();
         for (int i = 0; i < 16; i++) {
-            var unused = app.submit(() -> {
+            var _ = app.submit(() -> {
                 try (Jedis jedis = app.bean(Worker.class).connect(0)) {
                     while (!done.get()) {
                         jedis.incr("views");

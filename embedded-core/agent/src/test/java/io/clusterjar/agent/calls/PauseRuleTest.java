@@ -45,7 +45,7 @@ class PauseRuleTest {
             requests = new Jedis(address);
             job = new Jedis(address);
             periodMs = Long.parseLong(app.properties().get("periodMs"));
-            Future<?> unused = Executors.newScheduledThreadPool(1)
+            var _ = Executors.newScheduledThreadPool(1)
                     .scheduleAtFixedRate(this::flush, periodMs, periodMs, MILLISECONDS);
         }
 

@@ -81,7 +81,7 @@ class TimersTest {
                 buffered = 0;
                 service.add("job", amount);
             };
-            Future<?> unused = app.call(() -> service.timer.scheduleAtFixedRate(flush, 1, 1, SECONDS));
+            var _ = app.call(() -> service.timer.scheduleAtFixedRate(flush, 1, 1, SECONDS));
             for (int round = 1; round <= 15; round++) {
                 app.execute(() -> buffered++);
                 sleep(1_100);
@@ -91,14 +91,14 @@ class TimersTest {
 
         private void checkTimer() {
             for (int round = 1; round <= 5; round++) {
-                Future<?> unused = app.call(() -> service.timer.schedule(this::job, 3, SECONDS));
+                var _ = app.call(() -> service.timer.schedule(this::job, 3, SECONDS));
                 sleep(3_500);
                 assertThat(request(0)).isEqualTo(round);
             }
         }
 
         private void checkQuota() {
-            Future<?> unused = app.call(() -> service.timer.scheduleAtFixedRate(this::job, 1, 1, SECONDS));
+            var _ = app.call(() -> service.timer.scheduleAtFixedRate(this::job, 1, 1, SECONDS));
             sleep(100);
             for (int round = 0; round < 10; round++) {
                 sleep(1_000);
@@ -107,7 +107,7 @@ class TimersTest {
         }
 
         private void checkFixedDelay() {
-            Future<?> unused = app.call(() -> service.timer.scheduleWithFixedDelay(this::job, 2, 2, SECONDS));
+            var _ = app.call(() -> service.timer.scheduleWithFixedDelay(this::job, 2, 2, SECONDS));
             while (app.run().nowMs() < 120_000) {
                 request(0);
                 sleep(330);

@@ -59,7 +59,7 @@ class LettuceUserTimeoutTest {
             Run run = instance.run();
             run.sleep(ofSeconds(2));
 
-            var unused = connection.async().get("cart");
+            var _ = connection.async().get("cart");
             boolean closed = run.await(() -> !connection.isOpen(), ofSeconds(30));
             run.reached(closed ? "closed at " + run.nowMs() / 1000 + "s" : "open");
         }

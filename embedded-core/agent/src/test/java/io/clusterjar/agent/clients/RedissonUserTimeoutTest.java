@@ -50,7 +50,7 @@ class RedissonUserTimeoutTest {
             Run run = instance.run();
             run.sleep(ofSeconds(2));
 
-            var unused = redisson.getAtomicLong("visits").getAsync();
+            var _ = redisson.getAtomicLong("visits").getAsync();
             boolean closed = run.await(() -> !channels.stream().allMatch(Channel::isOpen), ofSeconds(7));
             run.reached(closed ? "closed at " + run.nowMs() / 1000 + "s" : "open");
         }

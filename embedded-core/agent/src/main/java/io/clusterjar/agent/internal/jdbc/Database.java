@@ -51,7 +51,7 @@ final class Database {
         Schemas.of(scheduler).onDiscard(h2::forget);
         NodeHost host = scheduler.runtime().createHost(AppDatabase.ENDPOINT);
         host.attach(() -> {}, scheduler::fail);
-        var unused = host.net().listen(Listener.ofClients(ADDRESS), stream -> {
+        var _ = host.net().listen(Listener.ofClients(ADDRESS), stream -> {
             stream.keepAlive(KEEPALIVE_SECONDS);
             return new Accepted();
         });

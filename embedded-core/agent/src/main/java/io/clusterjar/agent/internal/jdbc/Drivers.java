@@ -59,7 +59,7 @@ final class Drivers {
         ServiceLoader.load(Driver.class, loader).stream()
                 .filter(provider -> filter.test(provider.type()))
                 .forEach(provider -> {
-                    var unused = provider.get(); // its static initializer registers it
+                    var _ = provider.get(); // its static initializer registers it
                 });
     }
 
@@ -70,7 +70,7 @@ final class Drivers {
         Task task = Task.leave();
         try {
             thread.setContextClassLoader(loader.getParent());
-            var unused = DriverManager.getDrivers();
+            var _ = DriverManager.getDrivers();
         } finally {
             thread.setContextClassLoader(context);
             Task.reenter(task);

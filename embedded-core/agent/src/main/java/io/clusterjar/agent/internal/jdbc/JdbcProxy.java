@@ -154,7 +154,7 @@ final class JdbcProxy implements InvocationHandler {
                 return sendSavepointCommand("RELEASE SAVEPOINT", method, arguments);
             case "setAutoCommit":
                 boolean enabled = Boolean.TRUE.equals(arguments[0]);
-                var unused = enabled ? endTransaction(Request.Type.COMMIT, method, arguments) : call(method, arguments);
+                var _ = enabled ? endTransaction(Request.Type.COMMIT, method, arguments) : call(method, arguments);
                 shared.autoCommit = enabled;
                 return null;
             case "setTransactionIsolation": // H2 commits first

@@ -254,7 +254,7 @@ final class Session {
         if (lockTimeoutMs != null) {
             H2.replaceLockTimeout(connection(), lockTimeoutMs);
             lockTimeoutMs = null;
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 

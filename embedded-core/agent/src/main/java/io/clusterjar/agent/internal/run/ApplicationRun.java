@@ -76,7 +76,7 @@ final class ApplicationRun implements Instances {
         spec.all().forEach(this::addInstances);
         JobDelays.install(test, AppWorkload.instancesOf(run));
         CallDelays.delayReplication(scheduler);
-        var unused = Hosts.of(run).add(TEST, Host.Kind.PLAIN, test::isAlive);
+        var _ = Hosts.of(run).add(TEST, Host.Kind.PLAIN, test::isAlive);
         // Keeps a run that ends with its threads alive while instances are down before their first start.
         run.thread("start-up", () -> {
             await(() -> instances.stream().allMatch(it -> it.supervisor().hasStarted()));

@@ -55,7 +55,7 @@ class DatabaseFaultsTest {
     void shouldRollBackWhenTheCommitIsLost(Instances apps, Run run) throws SQLException {
         Instance app = apps.any();
         beginSale(app);
-        var unused = inject(run, "request database access=writes drop=before-command");
+        var _ = inject(run, "request database access=writes drop=before-command");
 
         assertThatThrownBy(() -> app.execute(() -> connectionOf(app).commit())).hasMessageContaining("was reset");
 
@@ -96,7 +96,7 @@ class DatabaseFaultsTest {
     void shouldReleaseLocksWhenAFaultResetsTheConnection(Instances apps, Run run) throws SQLException {
         beginSale(apps.any());
 
-        var unused = inject(run, "partition database client(app-1) mode=reset");
+        var _ = inject(run, "partition database client(app-1) mode=reset");
 
         assertThat(number("select stock from item for update")).isEqualTo(10);
         assertThatThrownBy(() -> update(apps.any(), "delete from item")).hasMessageContaining("was reset");

@@ -85,7 +85,7 @@ class JdbcTest {
         Instance first = apps.get("app-1");
         Instance second = apps.get("app-2");
         beginSale(first);
-        var unused = second.submit(() -> {
+        var _ = second.submit(() -> {
             connectionOf(second).setAutoCommit(false);
             return update(connectionOf(second), "update item set stock = 0");
         });

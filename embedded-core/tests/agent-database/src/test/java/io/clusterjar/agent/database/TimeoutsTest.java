@@ -39,7 +39,7 @@ class TimeoutsTest {
         assertThatThrownBy(() -> statement.executeUpdate(SALE)).isInstanceOf(SQLTimeoutException.class);
 
         assertThat(run.nowMs() - startMs).isBetween(2000L, 2050L);
-        var unused = holder.submit(() -> {
+        var _ = holder.submit(() -> {
             run.sleep(Duration.ofSeconds(10));
             connectionOf(holder).commit();
             return true;
