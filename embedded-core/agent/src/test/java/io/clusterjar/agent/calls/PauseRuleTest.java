@@ -15,7 +15,6 @@ import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;

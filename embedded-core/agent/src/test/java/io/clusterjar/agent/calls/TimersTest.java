@@ -16,7 +16,6 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -70,8 +70,7 @@ public final class EndpointNames {
         while (process.scheduler().nowNs() < answerNs) {
             // Nothing raises the signal, and an interrupt does not end a look-up.
             Signal never = process.client().threads().signal();
-            var _ =
-                    never.await(Duration.ofNanos(answerNs - process.scheduler().nowNs()));
+            var _ = never.await(Duration.ofNanos(answerNs - process.scheduler().nowNs()));
         }
         return effect.fails() ? List.of() : endpoint.floating().lookUp();
     }
