@@ -85,7 +85,7 @@ public final class Bank implements Application {
         /** Has a lock, a loop, a handler and redirected calls before {@code super()}. The agent rewrites each. */
         Session(Instance instance) throws IOException {
             long startNs = System.nanoTime();
-            synchronized (Bank.class) {
+            synchronized (Session.class) {
                 for (int i = 0; i < 2; i++) {
                     try {
                         Thread.sleep(HANDSHAKE);
