@@ -136,9 +136,8 @@ class ReasonCodesPageTest {
                                 + "`--server-version` and `--modules` match the master's.");
             case WRITE_SKIPPED ->
                 row(
-                        "A replica outside a site has stopped before a write that it cannot execute, or an earlier "
-                                + "release has skipped one",
-                        "An earlier release has skipped the write, until a full resync",
+                        "A replica outside a site has stopped before a write that it cannot execute",
+                        "It resyncs [after an upgrade](stored-formats.md#data-of-older-releases)",
                         "[Restart it](../guides/edge/edge-operations.md#a-replica-that-has-stopped) with the "
                                 + "`--server-version`, `--modules` or `databases` that the reason names.");
             case DATA_REPLACED ->

@@ -13,30 +13,24 @@ import org.junit.jupiter.api.Test;
 
 /** Generates {@code docs/reference/configuration-parameters.md} from {@link ConfigKey}. */
 class ParametersPageTest {
+    /** The supported parameters, which the page leaves out. A changed name, type or default breaks users' files. */
+    private static final String SUPPORTED = "../embedded-core/engine/src/test/resources/supported-parameters.txt";
+
     private static final String INTRODUCTION = """
             # Configuration parameters
 
-            A node knows every parameter of its [server version](../guides/tests/server-versions.md), with the same ranges, aliases
-            and error replies. Set one with `config(name, value)` on a builder, with the `config` attribute of an annotation, or
-            with `CONFIG SET`. A supported parameter without a list of versions exists in all of them.
-
-            The table shows the defaults of Redis; embedded nodes [change a few](differences-from-redis.md#defaults). The
-            [standalone server](../guides/edge/standalone-server.md) also supports process-level parameters such as `dir` and
-            `logfile`. This page is generated from the parameter table.
-
-            ## Supported
-
-            `CONFIG SET` cannot change an immutable parameter.
-
-            | Name | Type | Default |
-            |---|---|---|
+            A node knows every parameter of its [server version](../guides/tests/server-versions.md), with the same
+            defaults, ranges, aliases and error replies. Set one with `config(name, value)`, the `config` attribute or
+            `CONFIG SET`. Embedded nodes [change a few defaults](differences-from-redis.md#defaults), and ignore or
+            reject the parameters below. The [standalone server](../guides/edge/standalone-server.md) also supports
+            process-level parameters such as `dir` and `logfile`. This page is generated from the parameter table.
             """;
     private static final List<ParameterSet> PARAMETERS =
             Arrays.stream(ServerProfile.values()).map(ParameterSet::new).toList();
 
     @Test
     void shouldListEveryParameter() throws IOException {
-        StringBuilder supported = new StringBuilder(INTRODUCTION);
+        StringBuilder supported = new StringBuilder();
         Map<String, List<String>> ignored = new LinkedHashMap<>();
         Map<String, List<String>> rejected = new LinkedHashMap<>();
         List<ConfigKey> keys = Arrays.stream(ConfigKey.values())
@@ -60,13 +54,14 @@ class ParametersPageTest {
         }
         GeneratedPage.check(
                 "reference/configuration-parameters.md",
-                supported
+                INTRODUCTION
                         + byReason(
                                 "Ignored",
                                 "The value is validated and `CONFIG GET` returns it, but it has no effect.",
                                 ignored)
                         + byReason("Rejected", "Any value other than the default is an error.", rejected)
                         + changes(keys));
+        GeneratedPage.check(SUPPORTED, supported.toString());
     }
 
     private static String byReason(String heading, String introduction, Map<String, List<String>> names) {

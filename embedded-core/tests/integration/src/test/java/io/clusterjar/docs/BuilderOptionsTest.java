@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that reference/builder-options.md lists every builder method, and runs its snippet. */
+/** Checks that the reference lists every builder method. */
 class BuilderOptionsTest {
-    private static final Path PAGE = Repository.ROOT.resolve("docs/reference/builder-options.md");
+    private static final Path PAGE = Repository.ROOT.resolve("docs/reference/annotations-and-builders.md");
 
     @ParameterizedTest
     @ValueSource(
@@ -42,12 +42,11 @@ class BuilderOptionsTest {
                 .toList();
 
         String sections = section("(`" + builder.getSimpleName() + "`)") + section("Starting");
-        String firstColumn = sections.lines()
-                .filter(line -> line.startsWith("| "))
-                .map(row -> row.substring(0, row.indexOf(" |")))
+        String methodCells = Arrays.stream(sections.split("\\|"))
+                .filter(cell -> cell.matches("( `\\w+\\([^)]*\\)`,?)+ "))
                 .collect(Collectors.joining());
         assertThat(signatures).isNotEmpty();
-        assertThat(firstColumn).contains(signatures);
+        assertThat(methodCells).contains(signatures);
     }
 
     @Test

@@ -34,11 +34,11 @@ class CommandsPageTest {
     private static final Map<String, String> DIFFERENCES = Map.ofEntries(
             Map.entry("bgsave", "commands"),
             Map.entry("config", "commands"),
-            Map.entry("debug", "debug"),
+            Map.entry("debug", "commands"),
             Map.entry("eval", "scripts"),
             Map.entry("fcall", "scripts"),
             Map.entry("hrandfield", "commands"),
-            Map.entry("info", "info"),
+            Map.entry("info", "commands"),
             Map.entry("lolwut", "commands"),
             Map.entry("memory", "commands"),
             Map.entry("migrate", "commands"),

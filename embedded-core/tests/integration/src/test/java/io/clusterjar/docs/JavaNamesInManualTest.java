@@ -75,8 +75,8 @@ class JavaNamesInManualTest {
 
     @Test
     void shouldShowOnlyAttributesThatEachAnnotationOfTheSectionHas() {
-        Manual page = Manual.page("docs/reference/annotations.md");
-        for (String heading : page.find("(?m)^### (.*)\n\nFor \\[?`@")) {
+        Manual page = Manual.page("docs/reference/annotations-and-builders.md");
+        for (String heading : page.find("(?m)^#+ (.*)\n\nFor \\[?`@")) {
             Manual section = page.section(heading);
             List<String> annotations =
                     new Manual(section.find("(?s)For (.*?)\n\n").get(0)).find("`@(\\w+)`");
