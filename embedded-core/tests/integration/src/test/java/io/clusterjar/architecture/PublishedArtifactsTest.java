@@ -161,10 +161,10 @@ class PublishedArtifactsTest {
                         "Jedis " + junit5.property("jedis.older.version") + ", Lettuce "
                                 + junit5.property("lettuce.older.version") + " |",
                         "| Spring Boot " + parent.property("spring-boot.version") + ", JUnit "
-                                + spring.property("junit.version") + " | Lettuce "
+                                + parent.property("junit.version") + " | Lettuce "
                                 + spring.property("boot.lettuce.version") + ", Jedis "
                                 + parent.property("jedis.version") + " |",
                         "| Spring Boot " + spring.property("spring-boot.older.version") + ", JUnit "
-                                + spring.property("junit.version") + " |");
+                                + parent.property("junit.version") + " |");
     }
 }
