@@ -23,32 +23,29 @@ public final class JavaReplyEncoder {
 
     /** Writes a value in the writer's protocol version. */
     public static void write(RespWriter out, @Nullable Object value) {
-        if (value == null) {
-            out.nullBulk();
-        } else if (value instanceof CharSequence text) {
-            out.bulk(text.toString().getBytes(StandardCharsets.UTF_8));
-        } else if (value instanceof byte[] bytes) {
-            out.bulk(bytes);
-        } else if (value instanceof Long || value instanceof Integer || value instanceof Short) {
-            out.integer(((Number) value).longValue());
-        } else if (value instanceof Double || value instanceof Float) {
-            out.dbl(Numbers.formatDouble(((Number) value).doubleValue()));
-        } else if (value instanceof Boolean bool) {
-            out.bool(bool);
-        } else if (value instanceof Map<?, ?> map) {
-            out.map(map.size());
-            map.forEach((key, entryValue) -> {
-                write(out, key);
-                write(out, entryValue);
-            });
-        } else if (value instanceof Set<?> set) {
-            out.set(set.size());
-            set.forEach(element -> write(out, element));
-        } else if (value instanceof Collection<?> list) {
-            out.array(list.size());
-            list.forEach(element -> write(out, element));
-        } else {
-            throw new IllegalArgumentException("reply=" + value + " has the unsupported type "
+        switch (value) {
+            case null -> out.nullBulk();
+            case CharSequence text -> out.bulk(text.toString().getBytes(StandardCharsets.UTF_8));
+            case byte[] bytes -> out.bulk(bytes);
+            case Long _, Integer _, Short _ -> out.integer(((Number) value).longValue());
+            case Double _, Float _ -> out.dbl(Numbers.formatDouble(((Number) value).doubleValue()));
+            case Boolean bool -> out.bool(bool);
+            case Map<?, ?> map -> {
+                out.map(map.size());
+                map.forEach((key, entryValue) -> {
+                    write(out, key);
+                    write(out, entryValue);
+                });
+            }
+            case Set<?> set -> {
+                out.set(set.size());
+                set.forEach(element -> write(out, element));
+            }
+            case Collection<?> list -> {
+                out.array(list.size());
+                list.forEach(element -> write(out, element));
+            }
+            default -> throw new IllegalArgumentException("reply=" + value + " has the unsupported type "
                     + value.getClass().getName()
                     + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
         }

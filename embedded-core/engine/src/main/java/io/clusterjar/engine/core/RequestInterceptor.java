@@ -143,18 +143,22 @@ final class RequestInterceptor {
     }
 
     private boolean apply(RequestAction action, Connection client, @Nullable Command command, Args args) {
-        if (action instanceof RequestAction.Drop) {
-            client.closeAfterReply();
-        } else if (action instanceof RequestAction.Crash crash) {
-            dispatcher.capture().onCrash(client, command, args);
-            throw new InjectedCrashException(crash.phase());
-        } else if (action instanceof RequestAction.StubReply stub) {
-            if (command != null && command.trait == CommandTrait.EXEC) {
-                dataset.watchedKeys().discard(client);
+        switch (action) {
+            case RequestAction.Drop _ -> client.closeAfterReply();
+            case RequestAction.Crash(RequestPhase phase) -> {
+                dispatcher.capture().onCrash(client, command, args);
+                throw new InjectedCrashException(phase);
             }
-            stub.reply().accept(client.out);
-        } else {
-            dispatcher.reject(client, command, Rejection.redirect(errorOf(action, client, command, args)));
+            case RequestAction.StubReply stub -> {
+                if (command != null && command.trait == CommandTrait.EXEC) {
+                    dataset.watchedKeys().discard(client);
+                }
+                stub.reply().accept(client.out);
+            }
+            case RequestAction.Reject _, RequestAction.Redirect _ ->
+                dispatcher.reject(client, command, Rejection.redirect(errorOf(action, client, command, args)));
+            case RequestAction.Delay _, RequestAction.Callback _ ->
+                throw new IllegalArgumentException("action=" + action + " does not consume a request");
         }
         return true;
     }

@@ -123,25 +123,30 @@ public final class CommandDescription {
         reply.bulk("flags");
         keyFlags(spec.flags());
         reply.bulk("begin_search");
-        if (spec instanceof KeySpec.Range range) {
-            index(range.index());
-            findRange(range.last(), range.step(), range.limit());
-        } else if (spec instanceof KeySpec.Counted counted) {
-            index(counted.index());
-            reply.bulk("find_keys");
-            search("keynum", 3);
-            number("keynumidx", 0);
-            number("firstkey", 1);
-            number("keystep", counted.step());
-        } else if (spec instanceof KeySpec.Keyword keyword) {
-            search("keyword", 2);
-            reply.field("keyword", keyword.keyword().toUpperCase(Locale.ROOT));
-            number("startfrom", keyword.from());
-            findRange(keyword.last(), keyword.step(), keyword.limit());
-        } else {
-            search("unknown", 0);
-            reply.bulk("find_keys");
-            search("unknown", 0);
+        switch (spec) {
+            case KeySpec.Range range -> {
+                index(range.index());
+                findRange(range.last(), range.step(), range.limit());
+            }
+            case KeySpec.Counted counted -> {
+                index(counted.index());
+                reply.bulk("find_keys");
+                search("keynum", 3);
+                number("keynumidx", 0);
+                number("firstkey", 1);
+                number("keystep", counted.step());
+            }
+            case KeySpec.Keyword keyword -> {
+                search("keyword", 2);
+                reply.field("keyword", keyword.keyword().toUpperCase(Locale.ROOT));
+                number("startfrom", keyword.from());
+                findRange(keyword.last(), keyword.step(), keyword.limit());
+            }
+            case KeySpec.Unknown _, KeySpec.Custom _, KeySpec.Varying _ -> {
+                search("unknown", 0);
+                reply.bulk("find_keys");
+                search("unknown", 0);
+            }
         }
     }
 

@@ -157,10 +157,10 @@ public final class AtomicMigrations {
     /** Deletes the keys of aborted imports now, before their slots are used in another way. */
     void discardPartialData() {
         for (MigrationTask task : unfinished) {
-            if (task instanceof SlotImport aborted) {
-                aborted.discardPartialData();
-            } else if (task instanceof ReplicatedImport && task.isActive()) {
-                task.tick();
+            switch (task) {
+                case SlotImport aborted -> aborted.discardPartialData();
+                case ReplicatedImport _ when task.isActive() -> task.tick();
+                case ReplicatedImport _, SlotExport _ -> {}
             }
         }
     }

@@ -66,29 +66,31 @@ final class Regex {
         }
         State state = new State();
         state.next = next;
-        if (node instanceof OneOf one) {
-            state.bytes = one.bytes();
-        } else if (node instanceof Anchor anchor) {
-            state.anchor = anchor.kind();
-        } else if (node instanceof Sequence sequence) {
-            state = next;
-            for (int i = sequence.parts().size() - 1; i >= 0; i--) {
-                state = compile(sequence.parts().get(i), state);
+        switch (node) {
+            case OneOf(BitSet bytes) -> state.bytes = bytes;
+            case Anchor(char kind) -> state.anchor = kind;
+            case Sequence(List<Node> parts) -> {
+                state = next;
+                for (Node part : parts.reversed()) {
+                    state = compile(part, state);
+                }
             }
-        } else if (node instanceof Choice choice) {
-            state = compile(choice.branches().get(0), next);
-            for (int i = 1; i < choice.branches().size(); i++) {
-                state = fork(state, compile(choice.branches().get(i), next));
+            case Choice(List<Node> branches) -> {
+                state = compile(branches.get(0), next);
+                for (int i = 1; i < branches.size(); i++) {
+                    state = fork(state, compile(branches.get(i), next));
+                }
             }
-        } else if (node instanceof Repeat repeat) {
-            if (repeat.max() < 0) {
-                state.alternative = compile(repeat.body(), state);
-            }
-            for (int i = repeat.min(); i < repeat.max(); i++) {
-                state = fork(next, compile(repeat.body(), state));
-            }
-            for (int i = 0; i < repeat.min(); i++) {
-                state = compile(repeat.body(), state);
+            case Repeat(Node body, int min, int max) -> {
+                if (max < 0) {
+                    state.alternative = compile(body, state);
+                }
+                for (int i = min; i < max; i++) {
+                    state = fork(next, compile(body, state));
+                }
+                for (int i = 0; i < min; i++) {
+                    state = compile(body, state);
+                }
             }
         }
         return state;

@@ -10,10 +10,15 @@ import io.clusterjar.engine.command.PartialSort;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.profile.KeyFeature;
+import io.clusterjar.engine.store.ArrayValue;
+import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ListValue;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.SetValue;
 import io.clusterjar.engine.store.SortedSetValue;
+import io.clusterjar.engine.store.StreamValue;
+import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
@@ -90,14 +95,12 @@ final class SortCommand {
     }
 
     private static long size(Value value) {
-        if (value instanceof ListValue list) {
-            return list.size();
-        } else if (value instanceof SetValue set) {
-            return set.size();
-        } else if (value instanceof SortedSetValue zset) {
-            return zset.size();
-        }
-        throw CommandError.wrongType();
+        return switch (value) {
+            case ListValue list -> list.size();
+            case SetValue set -> set.size();
+            case SortedSetValue zset -> zset.size();
+            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ -> throw CommandError.wrongType();
+        };
     }
 
     /** Returns the elements in {@code [from, to)}, counted from the end if {@code reverse} is set. */
@@ -106,12 +109,11 @@ final class SortCommand {
         if (from == to) {
             return elements;
         }
-        if (value instanceof ListValue list) {
-            list.forRange(reverse ? list.size() - 1 - from : from, to - from, reverse, elements::add);
-        } else if (value instanceof SortedSetValue zset) {
-            zset.forRange(
+        switch (value) {
+            case ListValue list -> list.forRange(reverse ? list.size() - 1 - from : from, to - from, reverse, elements::add);
+            case SortedSetValue zset -> zset.forRange(
                     reverse ? zset.size() - 1 - from : from, to - from, reverse, (member, _) -> elements.add(member));
-        } else if (value instanceof SetValue set) {
+            case SetValue set -> {
             int[] index = {0};
             set.forEachWhile(member -> {
                 if (index[0] >= from) {
@@ -119,6 +121,8 @@ final class SortCommand {
                 }
                 return ++index[0] < to;
             });
+            }
+            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ -> throw CommandError.wrongType();
         }
         return elements;
     }

@@ -51,14 +51,14 @@ final class InstanceReport {
             add("role-reported", redis.reportedRole.toString());
             add("role-reported-time", nowMs - redis.reportedRoleSinceMs);
         }
-        if (instance instanceof MonitoredMaster master) {
-            addMaster(master);
-        } else if (instance instanceof KnownReplica replica) {
-            addReplica(replica);
-        } else if (instance instanceof KnownSentinel sentinel) {
-            add("last-hello-message", nowMs - sentinel.lastHelloMs);
-            add("voted-leader", sentinel.leader == null ? "?" : sentinel.leader);
-            add("voted-leader-epoch", sentinel.leaderEpoch);
+        switch (instance) {
+            case MonitoredMaster master -> addMaster(master);
+            case KnownReplica replica -> addReplica(replica);
+            case KnownSentinel sentinel -> {
+                add("last-hello-message", nowMs - sentinel.lastHelloMs);
+                add("voted-leader", sentinel.leader == null ? "?" : sentinel.leader);
+                add("voted-leader-epoch", sentinel.leaderEpoch);
+            }
         }
         return out;
     }

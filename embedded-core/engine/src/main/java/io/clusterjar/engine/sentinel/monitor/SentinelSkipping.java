@@ -133,12 +133,13 @@ public final class SentinelSkipping {
 
         void apply(MonitoredInstance instance) {
             instance.subjectivelyDownSinceMs = aged(instance.subjectivelyDownSinceMs, skippedMs);
-            if (instance instanceof MonitoredServer server) {
-                server.reportedRoleSinceMs = aged(server.reportedRoleSinceMs, skippedMs);
-                server.reportedMasterSinceMs = aged(server.reportedMasterSinceMs, skippedMs);
-            } else if (instance instanceof KnownSentinel sentinel) {
-                sentinel.lastHelloMs = agedIfStale(sentinel.lastHelloMs);
-            }
+            switch (instance) {
+ case MonitoredServer server -> {
+  server.reportedRoleSinceMs = aged(server.reportedRoleSinceMs, skippedMs);
+  server.reportedMasterSinceMs = aged(server.reportedMasterSinceMs, skippedMs);
+ }
+ case KnownSentinel sentinel -> sentinel.lastHelloMs = agedIfStale(sentinel.lastHelloMs);
+ }
             if (paused || instance.subjectivelyDown) {
                 applyToUnresponsive(instance);
             }

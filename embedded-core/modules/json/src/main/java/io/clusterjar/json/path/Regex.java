@@ -72,28 +72,31 @@ final class Regex {
             throw new CommandError("ERR regular expression exceeds the limit of " + MAX_STATES + " states");
         }
         State first = next;
-        if (node instanceof Sequence sequence) {
-            for (int i = sequence.parts.size() - 1; i >= 0; i--) {
-                first = build(sequence.parts.get(i), first);
+        switch (node) {
+            case Sequence(List<Node> parts) -> {
+                for (Node part : parts.reversed()) {
+                    first = build(part, first);
+                }
             }
-        } else if (node instanceof Choice choice) {
-            first = build(choice.options.get(0), next);
-            for (int i = 1; i < choice.options.size(); i++) {
-                first = new State(null, build(choice.options.get(i), next), first);
+            case Choice(List<Node> options) -> {
+                first = build(options.get(0), next);
+                for (int i = 1; i < options.size(); i++) {
+                    first = new State(null, build(options.get(i), next), first);
+                }
             }
-        } else if (node instanceof Repeat repeat) {
-            if (repeat.max < 0) {
-                first = new State(null, null, next);
-                first.next = build(repeat.body, first);
+            case Repeat(Node body, int min, int max) -> {
+                if (max < 0) {
+                    first = new State(null, null, next);
+                    first.next = build(body, first);
+                }
+                for (int i = min; i < max; i++) {
+                    first = new State(null, build(body, first), next);
+                }
+                for (int i = 0; i < min; i++) {
+                    first = build(body, first);
+                }
             }
-            for (int i = repeat.min; i < repeat.max; i++) {
-                first = new State(null, build(repeat.body, first), next);
-            }
-            for (int i = 0; i < repeat.min; i++) {
-                first = build(repeat.body, first);
-            }
-        } else {
-            first = new State(node, next, null);
+            case Characters _, Anchor _ -> first = new State(node, next, null);
         }
         return first;
     }

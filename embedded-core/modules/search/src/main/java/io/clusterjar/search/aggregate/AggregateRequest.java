@@ -127,17 +127,17 @@ public final class AggregateRequest {
         Set<String> sorted = new HashSet<>();
         Set<String> requested = new HashSet<>();
         for (Step step : steps) {
-            if (step instanceof Step.Arrange arrange) {
-                arrange.keys().forEach(key -> sorted.add(key.property()));
-            } else if (step instanceof Step.Load load) {
-                load.sources().forEach(source -> requested.add(source.name()));
-            } else if (step instanceof Step.Apply apply) {
-                requested.add(apply.name());
-                requested.addAll(apply.expression().properties());
-            } else if (step instanceof Step.Filter filter) {
-                requested.addAll(filter.expression().properties());
-            } else {
-                return; // After LOAD * or GROUPBY, every column is requested.
+            switch (step) {
+                case Step.Arrange arrange -> arrange.keys().forEach(key -> sorted.add(key.property()));
+                case Step.Load load -> load.sources().forEach(source -> requested.add(source.name()));
+                case Step.Apply apply -> {
+                    requested.add(apply.name());
+                    requested.addAll(apply.expression().properties());
+                }
+                case Step.Filter filter -> requested.addAll(filter.expression().properties());
+                case Step.LoadAll _, Step.Group _ -> {
+                    return; // Every column is requested.
+                }
             }
         }
         hiddenColumns.addAll(sorted);

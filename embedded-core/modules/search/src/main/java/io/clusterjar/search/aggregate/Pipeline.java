@@ -68,14 +68,7 @@ final class Pipeline {
                 .toList();
         Stage stage = source(shards);
         for (int position = 0; position < request.steps().size(); position++) {
-            Step step = request.steps().get(position);
-            if (!(step instanceof Step.Load || step instanceof Step.LoadAll)) {
-                CountedStage counted = new CountedStage(nameOf(step), append(stage, step));
-                stages.add(counted);
-                stage = counted;
-            } else if (!stages.isEmpty()) {
-                stage = reveal(stage, Plan.pendingPrefix(position));
-            }
+            stage = append(stage, request.steps().get(position), position);
         }
         last = stage;
     }
@@ -120,15 +113,6 @@ final class Pipeline {
         return stages.stream().map(stage -> Map.entry(stage.name, stage.rows)).toList();
     }
 
-    private static String nameOf(Step step) {
-        if (step instanceof Step.Arrange arrange) {
-            return arrange.sorted() ? "Sorter" : "Pager/Limiter";
-        } else if (step instanceof Step.Group) {
-            return "Grouper";
-        }
-        return step instanceof Step.Filter ? "Filter" : "Projector";
-    }
-
     private void addColumn(String name) {
         columnPositions.putIfAbsent(name, columnPositions.size());
     }
@@ -148,16 +132,27 @@ final class Pipeline {
         return countsAll ? deferred(() -> drain(source)) : source;
     }
 
-    private Stage append(Stage input, Step step) {
-        if (step instanceof Step.Apply apply) {
-            return () -> apply(input.next(), apply);
-        } else if (step instanceof Step.Filter filter) {
-            Stage accepted = () -> nextAccepted(input, filter);
-            return countsAll ? deferred(() -> drain(accepted)) : accepted;
-        } else if (step instanceof Step.Group group) {
-            return deferred(() -> group(input, group));
-        }
-        Step.Arrange arrange = (Step.Arrange) step;
+    private Stage append(Stage input, Step step, int position) {
+        return switch (step) {
+            case Step.Load _, Step.LoadAll _ -> stages.isEmpty() ? input : reveal(input, Plan.pendingPrefix(position));
+            case Step.Apply apply -> counted("Projector", () -> apply(input.next(), apply));
+            case Step.Filter filter -> {
+                Stage accepted = () -> nextAccepted(input, filter);
+                yield counted("Filter", countsAll ? deferred(() -> drain(accepted)) : accepted);
+            }
+            case Step.Group group -> counted("Grouper", deferred(() -> group(input, group)));
+            case Step.Arrange arrange -> counted(arrange.sorted() ? "Sorter" : "Pager/Limiter", arranged(input, arrange));
+        };
+    }
+
+    /** Adds a stage to those that FT.PROFILE lists. */
+    private Stage counted(String name, Stage stage) {
+        CountedStage counted = new CountedStage(name, stage);
+        stages.add(counted);
+        return counted;
+    }
+
+    private Stage arranged(Stage input, Step.Arrange arrange) {
         if (arrange.count() == 0) {
             return deferred(() -> drain(input).subList(0, 0));
         }

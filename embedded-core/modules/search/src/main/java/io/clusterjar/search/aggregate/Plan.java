@@ -83,36 +83,39 @@ final class Plan {
     }
 
     private void resolve(Step step, int position) {
-        if (step instanceof Step.Load load) {
-            requireDocuments();
-            for (Step.Source source : load.sources()) {
-                String prefix = fromIndex.remove(source.name()) ? pendingPrefix(position) : "";
-                loads.putIfAbsent(prefix + source.name(), source.path());
-                columns.add(source.name());
+        switch (step) {
+            case Step.Load(List<Step.Source> sources) -> {
+                requireDocuments();
+                for (Step.Source source : sources) {
+                    String prefix = fromIndex.remove(source.name()) ? pendingPrefix(position) : "";
+                    loads.putIfAbsent(prefix + source.name(), source.path());
+                    columns.add(source.name());
+                }
             }
-        } else if (step instanceof Step.LoadAll) {
-            requireDocuments();
-            loadsAll = true;
-            if (loadsAllFields()) {
-                fromIndex.forEach(name -> loads.put(pendingPrefix(position) + name, name));
-                fromIndex.clear();
+            case Step.LoadAll _ -> {
+                requireDocuments();
+                loadsAll = true;
+                if (loadsAllFields()) {
+                    fromIndex.forEach(name -> loads.put(pendingPrefix(position) + name, name));
+                    fromIndex.clear();
+                }
             }
-        } else if (step instanceof Step.Apply apply) {
-            resolveExpression(apply.expression());
-            columns.add(apply.name());
-            fromIndex.remove(apply.name());
-        } else if (step instanceof Step.Filter filter) {
-            resolveExpression(filter.expression());
-        } else if (step instanceof Step.Group group) {
-            resolveGroup(group);
-        } else if (step instanceof Step.Arrange arrange) {
-            for (Step.SortKey key : arrange.keys()) {
-                require(
-                        key.property(),
-                        true,
-                        () -> new SearchError(
-                                ErrorCode.PROP_NOT_FOUND,
-                                "Property `" + key.property() + "` not loaded nor in schema"));
+            case Step.Apply(Expression expression, String name) -> {
+                resolveExpression(expression);
+                columns.add(name);
+                fromIndex.remove(name);
+            }
+            case Step.Filter(Expression expression) -> resolveExpression(expression);
+            case Step.Group group -> resolveGroup(group);
+            case Step.Arrange arrange -> {
+                for (Step.SortKey key : arrange.keys()) {
+                    require(
+                            key.property(),
+                            true,
+                            () -> new SearchError(
+                                    ErrorCode.PROP_NOT_FOUND,
+                                    "Property `" + key.property() + "` not loaded nor in schema"));
+                }
             }
         }
     }

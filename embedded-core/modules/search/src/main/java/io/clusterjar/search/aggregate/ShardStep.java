@@ -94,10 +94,14 @@ final class ShardStep {
     /** Returns how many rows the pipeline reads at most. Only a LIMIT before any filter, sort or group bounds that. */
     private long rowsToRead() {
         for (Step step : request.steps()) {
-            if (step instanceof Step.Arrange page && !page.sorted() && page.count() > 0) {
-                return page.offset() + page.count();
-            } else if (step instanceof Step.Arrange || step instanceof Step.Filter || step instanceof Step.Group) {
-                break;
+            switch (step) {
+                case Step.Arrange page when !page.sorted() && page.count() > 0 -> {
+                    return page.offset() + page.count();
+                }
+                case Step.Arrange _, Step.Filter _, Step.Group _ -> {
+                    return Long.MAX_VALUE;
+                }
+                case Step.Load _, Step.LoadAll _, Step.Apply _ -> {}
             }
         }
         return Long.MAX_VALUE;

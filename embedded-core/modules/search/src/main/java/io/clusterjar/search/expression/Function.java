@@ -145,9 +145,12 @@ enum Function {
     }
 
     private ExpressionException invalidType(List<Datum> args, int index, String check) {
-        Datum value = args.get(index);
-        int type =
-                value instanceof Datum.Num ? 1 : value instanceof Datum.Text ? 3 : value instanceof Datum.Null ? 4 : 6;
+        int type = switch (args.get(index)) {
+            case Datum.Num _ -> 1;
+            case Datum.Text _ -> 3;
+            case Datum.Null _ -> 4;
+            case Datum.Items _, Datum.Fields _, Datum.Matches _ -> 6;
+        };
         return new ExpressionException(
                 ErrorCode.PARSE_ARGS,
                 "Invalid type (" + type + ") for argument " + index + " in function '" + label() + "'. " + check

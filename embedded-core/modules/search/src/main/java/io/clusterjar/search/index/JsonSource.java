@@ -5,6 +5,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.json.path.JsonPath;
 import io.clusterjar.json.value.JsonArray;
 import io.clusterjar.json.value.JsonBoolean;
+import io.clusterjar.json.value.JsonContainer;
 import io.clusterjar.json.value.JsonNull;
 import io.clusterjar.json.value.JsonNumber;
 import io.clusterjar.json.value.JsonString;
@@ -140,16 +141,12 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
     }
 
     private static CommandError wrongType(JsonValue value) {
-        String reason;
-        if (value instanceof JsonString) {
-            reason = "String type can represent only TEXT, TAG, GEO or GEOMETRY field";
-        } else if (value instanceof JsonNumber) {
-            reason = "Numeric type can represent only NUMERIC field";
-        } else if (value instanceof JsonBoolean) {
-            reason = "Boolean type can be represent only TAG field";
-        } else {
-            reason = "Object type can represent only GEOMETRY fields";
-        }
+        String reason = switch (value) {
+            case JsonString _ -> "String type can represent only TEXT, TAG, GEO or GEOMETRY field";
+            case JsonNumber _ -> "Numeric type can represent only NUMERIC field";
+            case JsonBoolean _ -> "Boolean type can be represent only TAG field";
+            case JsonContainer _, JsonNull _ -> "Object type can represent only GEOMETRY fields";
+        };
         return new SearchError(ErrorCode.JSON_TYPE_INVALID, "Invalid JSON type: " + reason);
     }
 }

@@ -67,13 +67,12 @@ final class LanguageCheck {
 
     /** Returns the text of a clause that can match the stems of an index, or else an empty string. */
     private static String textComparedWithStems(Clause clause) {
-        if (clause instanceof Clause.Term term) {
-            return term.text().startsWith(Terms.STEM_PREFIX) ? term.text() : "";
-        }
-        if (clause instanceof Pattern pattern) {
-            return pattern.form() == Pattern.Form.PREFIX ? "" : pattern.text();
-        }
-        return clause instanceof Clause.Fuzzy fuzzy ? fuzzy.text() : "";
+        return switch (clause) {
+            case Clause.Term term -> term.text().startsWith(Terms.STEM_PREFIX) ? term.text() : "";
+            case Pattern(Pattern.Form form, String text) -> form == Pattern.Form.PREFIX ? "" : text;
+            case Clause.Fuzzy fuzzy -> fuzzy.text();
+            case Clause.Operator _, Clause.OnField _, Clause.Keys _, VectorDraft _ -> "";
+        };
     }
 
     private FieldMask stemmedFields() {
@@ -127,16 +126,15 @@ final class LanguageCheck {
 
     /** Returns true if a node can match Chinese words by their shape, or counts the words between its operands. */
     private boolean seesAnyChineseWord(Node node) {
-        if (node.clause instanceof Pattern pattern) {
-            boolean isOpen = pattern.form() == Pattern.Form.WILDCARD
-                    && pattern.text().chars().allMatch(c -> c == '?' || c == '*');
-            return isOpen || !Scripts.hanCharacters(pattern.text()).isEmpty();
-        }
-        if (node.clause instanceof Clause.Fuzzy fuzzy) {
-            return fuzzy.text().length() <= fuzzy.maxEdits()
-                    || !Scripts.hanCharacters(fuzzy.text()).isEmpty();
-        }
-        return node.is(Clause.Operator.AND) && (node.slop == Node.NO_SLOP ? options.slop : node.slop) > 0;
+        return switch (node.clause) {
+            case Pattern(Pattern.Form form, String text) -> {
+                boolean isOpen = form == Pattern.Form.WILDCARD && text.chars().allMatch(c -> c == '?' || c == '*');
+                yield isOpen || !Scripts.hanCharacters(text).isEmpty();
+            }
+            case Clause.Fuzzy(String text, int maxEdits) -> text.length() <= maxEdits || !Scripts.hanCharacters(text).isEmpty();
+            case Clause.Operator operator -> operator == Clause.Operator.AND && (node.slop == Node.NO_SLOP ? options.slop : node.slop) > 0;
+            case Clause.Term _, Clause.OnField _, Clause.Keys _, VectorDraft _ -> false;
+        };
     }
 
     private static boolean isChinese(Document document) {

@@ -60,31 +60,30 @@ final class MatcherFactory {
     /** Returns the matcher of any node but KNN. */
     Matcher create(Node node) {
         double weight = node.weight;
-        Clause clause = node.clause;
-        if (clause instanceof Operator operator) {
-            return operator(operator, node, weight);
-        }
-        if (clause instanceof Clause.Term term) {
-            return term("TEXT", term.text(), terms.word(term.text(), node.fields, weight));
-        }
-        if (clause instanceof Clause.Pattern pattern) {
-            return expansion(pattern.form() + " - " + pattern.text(), terms.words(pattern, node.fields), weight);
-        }
-        if (clause instanceof Clause.Fuzzy fuzzy) {
-            return expansion("FUZZY - " + fuzzy.text(), terms.words(fuzzy, node.fields), weight);
-        }
-        if (clause instanceof Clause.Tags tags) {
-            List<Matcher> alternatives = new ArrayList<>();
-            for (Node child : node.children) {
-                alternatives.add(tag(tags.field(), child));
+        Hit hit = new Hit.Value(weight, null, 0);
+        return switch (node.clause) {
+            case Operator operator -> operator(operator, node, weight);
+            case Clause.Term term -> term("TEXT", term.text(), terms.word(term.text(), node.fields, weight));
+            case Clause.Pattern pattern -> expansion(pattern.form() + " - " + pattern.text(), terms.words(pattern, node.fields), weight);
+            case Clause.Fuzzy fuzzy -> expansion("FUZZY - " + fuzzy.text(), terms.words(fuzzy, node.fields), weight);
+            case Clause.Tags(Field field) -> {
+                List<Matcher> alternatives = new ArrayList<>();
+                for (Node child : node.children) {
+                    alternatives.add(tag(field, child));
+                }
+                yield union("TAG", alternatives, options.scoresTags ? weight : 0);
             }
-            return union("TAG", alternatives, options.scoresTags ? weight : 0);
-        }
-        if (clause instanceof VectorDraft draft) {
+            case Clause.Range range -> leaf("NUMERIC", range(source(range), hit));
+            case Clause.Radius radius -> leaf("GEO", range(source(radius), hit));
+            case Clause.Geometry shape -> leaf("ID-LIST", shapes(shape, hit));
+            case Clause.Missing(Field field) -> leaf("MISSING", new PostingsMatcher<>(index.missing(field), _ -> hit, budget));
+            case Clause.Keys(List<String> keys) -> leaf("ID-LIST", list(keys.stream().map(index::document).filter(Objects::nonNull), hit));
+            case VectorDraft draft -> leaf("METRIC - VECTOR DISTANCE", vectorRange(draft.finish(node), weight));
+        };
+    }
 
-            return profiled("METRIC - VECTOR DISTANCE", vectorRange(draft.finish(node), weight), List.of());
-        }
-        return profiled(typeOf(clause), values(clause, new Hit.Value(weight, null, 0)), List.of());
+    private Matcher leaf(String type, Matcher matcher) {
+        return profiled(type, matcher, List.of());
     }
 
     private Matcher profiled(String type, Matcher matcher, List<Matcher> operands) {
@@ -174,32 +173,17 @@ final class MatcherFactory {
         return new PostingsMatcher<>(index.documents(), _ -> hit, budget);
     }
 
-    private static String typeOf(Clause values) {
-        if (values instanceof Clause.Range || values instanceof Clause.Radius) {
-            return values instanceof Clause.Range ? "NUMERIC" : "GEO";
-        }
-        return values instanceof Clause.Missing ? "MISSING" : "ID-LIST";
+    private Matcher range(RangeMatcher.Source source, Hit hit) {
+        return new RangeMatcher(source, index.documents().size(), hit, lists, budget);
     }
 
-    private Matcher values(Clause clause, Hit hit) {
-        if (clause instanceof Clause.Range range) {
-            return new RangeMatcher(source(range), index.documents().size(), hit, lists, budget);
-        }
-        if (clause instanceof Clause.Radius radius) {
-            return new RangeMatcher(source(radius), index.documents().size(), hit, lists, budget);
-        }
-        if (clause instanceof Clause.Geometry shape) {
-            Field field = shape.field();
-            Shape other = Shape.parse(shape.wellKnownText(), field);
-            return lists.keepOrScan(
-                    list(index.shapes(field, shape.relation(), other, budget).stream(), hit),
-                    Integer.BYTES,
-                    document -> index.hasShape(document, field, shape.relation(), other, budget) ? hit : null);
-        }
-        if (clause instanceof Clause.Missing missing) {
-            return new PostingsMatcher<>(index.missing(missing.field()), _ -> hit, budget);
-        }
-        return list(((Clause.Keys) clause).keys().stream().map(index::document).filter(Objects::nonNull), hit);
+    private Matcher shapes(Clause.Geometry shape, Hit hit) {
+        Field field = shape.field();
+        Shape other = Shape.parse(shape.wellKnownText(), field);
+        return lists.keepOrScan(
+                list(index.shapes(field, shape.relation(), other, budget).stream(), hit),
+                Integer.BYTES,
+                document -> index.hasShape(document, field, shape.relation(), other, budget) ? hit : null);
     }
 
     private Matcher vectorRange(VectorClause range, double weight) {

@@ -216,7 +216,10 @@ final class OmittedMatchCheck {
     }
 
     private static boolean isWord(Clause clause) {
-        return clause instanceof Clause.Term || clause instanceof Clause.Pattern || clause instanceof Clause.Fuzzy;
+        return switch (clause) {
+            case Clause.Term _, Clause.Pattern _, Clause.Fuzzy _ -> true;
+            case Clause.Operator _, Clause.OnField _, Clause.Keys _, VectorDraft _ -> false;
+        };
     }
 
     /** Returns the fields that a leaf reads and that any document lacks. */

@@ -56,10 +56,10 @@ final class TreePrinter {
     }
 
     private String fieldPrefix(Node node) {
-        boolean isText = node.clause instanceof Operator
-                || node.clause instanceof Clause.Term
-                || node.clause instanceof Clause.Pattern
-                || node.clause instanceof Clause.Fuzzy;
+        boolean isText = switch (node.clause) {
+            case Operator _, Clause.Term _, Clause.Pattern _, Clause.Fuzzy _ -> true;
+            case Clause.OnField _, Clause.Keys _, VectorDraft _ -> false;
+        };
         if (!isText || node.fields.equals(FieldMask.ALL)) {
             return "";
         }
@@ -75,62 +75,37 @@ final class TreePrinter {
 
     /** Returns the whole text of a leaf, or the opening line of a node with children. */
     private String head(Node node) {
-        Clause clause = node.clause;
-        if (clause instanceof Operator operator) {
-            return switch (operator) {
-                case AND -> "INTERSECT {";
-                case PHRASE -> "EXACT {";
-                case OR -> "UNION {";
-                case NOT -> "NOT{";
-                case OPTIONAL -> "OPTIONAL{";
-                case ALL -> "<WILDCARD>";
-                case NONE -> "<empty>";
+        return switch (node.clause) {
+            case Operator.AND -> "INTERSECT {";
+            case Operator.PHRASE -> "EXACT {";
+            case Operator.OR -> "UNION {";
+            case Operator.NOT -> "NOT{";
+            case Operator.OPTIONAL -> "OPTIONAL{";
+            case Operator.ALL -> "<WILDCARD>";
+            case Operator.NONE -> "<empty>";
+            case Clause.Term(String text, boolean isExpansion) -> (text.isEmpty() ? "\"\"" : text) + (isExpansion ? "(expanded)" : "");
+            case Clause.Pattern(Clause.Pattern.Form form, String text) -> switch (form) {
+                case PREFIX -> "PREFIX{" + text + "*}";
+                case SUFFIX -> "SUFFIX{*" + text + "}";
+                case INFIX -> "INFIX{*" + text + "*}";
+                case WILDCARD -> "WILDCARD{" + text + "}";
             };
-        }
-        if (clause instanceof Clause.Term term) {
-            return (term.text().isEmpty() ? "\"\"" : term.text()) + (term.isExpansion() ? "(expanded)" : "");
-        }
-        if (clause instanceof Clause.Pattern pattern) {
-            return switch (pattern.form()) {
-                case PREFIX -> "PREFIX{" + pattern.text() + "*}";
-                case SUFFIX -> "SUFFIX{*" + pattern.text() + "}";
-                case INFIX -> "INFIX{*" + pattern.text() + "*}";
-                case WILDCARD -> "WILDCARD{" + pattern.text() + "}";
-            };
-        }
-        return clause instanceof Clause.Fuzzy fuzzy ? "FUZZY{" + fuzzy.text() + "}" : fieldHead(clause);
-    }
-
-    private String fieldHead(Clause clause) {
-        if (clause instanceof Clause.Tags tags) {
-            return "TAG:@" + tags.field().name() + " {";
-        }
-        if (clause instanceof Clause.Range range) {
-            return "NUMERIC {" + fixed(range.min().value()) + less(range.min()) + "@"
-                    + range.field().name() + less(range.max())
-                    + fixed(range.max().value()) + "}";
-        }
-        if (clause instanceof Clause.Radius radius) {
-            Circle circle = radius.circle();
-            return "GEO " + radius.field().name() + ":{" + fixed(circle.longitude()) + "," + fixed(circle.latitude())
+            case Clause.Fuzzy fuzzy -> "FUZZY{" + fuzzy.text() + "}";
+            case Clause.Tags(Field field) -> "TAG:@" + field.name() + " {";
+            case Clause.Range(Field field, Clause.Bound min, Clause.Bound max) -> "NUMERIC {" + fixed(min.value()) + less(min) + "@" + field.name() + less(max) + fixed(max.value()) + "}";
+            case Clause.Radius(Field field, Circle circle) -> "GEO " + field.name() + ":{" + fixed(circle.longitude()) + "," + fixed(circle.latitude())
                     + " --> " + fixed(circle.radius()) + " "
                     + circle.unit().name().toLowerCase(Locale.ROOT) + "}";
-        }
-        if (clause instanceof Clause.Geometry geometry) {
-            return "GEOSHAPE{" + geometry.relation() + " " + geometry.wellKnownText() + "}";
-        }
-        if (clause instanceof Clause.Missing missing) {
-            return "ISMISSING{" + missing.field().name() + "}";
-        }
-        if (clause instanceof Clause.Keys keys) {
-            return keys.keys().stream()
+            case Clause.Geometry geometry -> "GEOSHAPE{" + geometry.relation() + " " + geometry.wellKnownText() + "}";
+            case Clause.Missing(Field field) -> "ISMISSING{" + field.name() + "}";
+            case Clause.Keys keys -> keys.keys().stream()
                     .map(index::document)
                     .filter(Objects::nonNull)
                     .map(Document::id)
                     .map(id -> id + ",")
                     .collect(Collectors.joining("", "IDS {", "}"));
-        }
-        return "VECTOR {";
+            case VectorDraft _ -> "VECTOR {";
+        };
     }
 
     private static String vector(VectorClause clause, String parameterName) {
