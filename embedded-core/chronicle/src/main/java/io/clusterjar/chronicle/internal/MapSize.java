@@ -20,9 +20,9 @@ record MapSize(long entries, int averageBytes) {
 
     /** Returns the map size for the expected number and length of values. */
     static MapSize of(long values, int averageBytes) {
-        int length = Math.max(MIN_VALUE_BYTES, Math.min(averageBytes, BlobStore.MAX_BYTES));
+        int length = Math.clamp(averageBytes, MIN_VALUE_BYTES, BlobStore.MAX_BYTES);
         double bytes = (double) values * averageBytes;
-        long mapBytes = (long) Math.max(MIN_BYTES, Math.min(MAX_BYTES, bytes));
+        long mapBytes = (long) Math.clamp(bytes, (double) MIN_BYTES, (double) MAX_BYTES);
         return new MapSize(Math.max(1, mapBytes / length), length);
     }
 

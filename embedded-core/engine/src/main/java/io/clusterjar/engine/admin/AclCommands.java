@@ -218,7 +218,7 @@ final class AclCommands implements CommandGroup {
         }
         RandomSource random = call.random().secret();
         StringBuilder password = new StringBuilder();
-        for (int i = 0; i < (bits + 3) / 4; i++) {
+        for (int i = 0; i < Math.ceilDiv(bits, 4); i++) {
             password.append(Character.forDigit(random.nextInt(16), 16));
         }
         return call.reply().bulk(password.toString());

@@ -50,7 +50,7 @@ final class AofFlushSleep implements PropagationSink {
     @Override
     public void endIteration() {
         if (written && !isIdle()) {
-            server.host().sleep((durationUs - 1) / MICROS_PER_MILLI + 1);
+            server.host().sleep(Math.ceilDiv(durationUs, MICROS_PER_MILLI));
         }
         written = false;
     }

@@ -311,7 +311,7 @@ final class DebugCommands {
         } catch (NumberFormatException _) {
             return 0;
         }
-        return micros >= 1 && micros < Long.MAX_VALUE ? ((long) micros - 1) / 1000 + 1 : 0;
+        return micros >= 1 && micros < Long.MAX_VALUE ? Math.ceilDiv((long) micros, 1000) : 0;
     }
 
     private static CallOutcome protocol(Call call, String type) {

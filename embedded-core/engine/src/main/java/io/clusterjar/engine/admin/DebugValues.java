@@ -86,7 +86,7 @@ final class DebugValues {
     /** Returns the size of an SDS string with header and terminator, rounded up to 8 bytes. */
     private static long allocated(int length, int minHeader) {
         int header = length < 1 << 5 ? minHeader : length < 1 << 8 ? 3 : length < 1 << 16 ? 5 : 9;
-        return (length + header + 1L + 7) / 8 * 8;
+        return Math.ceilDiv(length + header + 1L, 8) * 8;
     }
 
     /** Returns Redis' reply. Redis also prints the structure to stdout, which a node does not. */

@@ -26,7 +26,7 @@ public final class Encodings {
     }
 
     private static int clamp(ServerConfig config, ConfigKey key) {
-        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, config.number(key)));
+        return Math.clamp(config.number(key), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     /**

@@ -375,7 +375,7 @@ public final class ServerConfig {
 
     /** Returns {@link #number} clamped to the range of {@code int}. */
     public int integer(ConfigKey key) {
-        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, numbers[key.ordinal()]));
+        return Math.clamp(numbers[key.ordinal()], Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     public boolean flag(ConfigKey key) {
@@ -808,7 +808,7 @@ public final class ServerConfig {
         long number = parameters.parse(key, value);
         requireSupported(key, number == parameters.defaultNumber(key));
         if (key == ConfigKey.HZ) {
-            number = Math.max(1, Math.min(500, number));
+            number = Math.clamp(number, 1, 500);
         } else if (key == ConfigKey.REPL_BACKLOG_SIZE) {
             number = Math.max(MIN_BACKLOG_BYTES, number);
         } else if (key.configName().startsWith("array-")) {

@@ -92,7 +92,7 @@ public final class ClientEviction {
             if (isEvictable(client)) {
                 long size = ClientMemory.total(client, env.steadyMs());
                 int bits = Long.SIZE - Long.numberOfLeadingZeros(size) - FIRST_BUCKET_BITS;
-                int bucket = Math.max(0, Math.min(BUCKETS - 1, bits));
+                int bucket = Math.clamp(bits, 0, BUCKETS - 1);
                 bytes[bucket] += size;
                 clients[bucket]++;
             }

@@ -198,7 +198,7 @@ final class Cron implements Skippable, Runnable {
     /** Returns the interval between two checks of the clients, which is a whole number of ticks. */
     @Override
     public long periodMs() {
-        return (CHECK_CLIENTS_MS + tickMs() - 1) / tickMs() * tickMs();
+        return Math.ceilDiv(CHECK_CLIENTS_MS, tickMs()) * tickMs();
     }
 
     @Override

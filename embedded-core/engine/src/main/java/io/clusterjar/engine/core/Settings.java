@@ -110,7 +110,7 @@ final class Settings implements ConfigListener {
         maxClients = (int) Math.min(Integer.MAX_VALUE, config.number(ConfigKey.MAXCLIENTS));
         idleTimeoutSeconds = config.integer(ConfigKey.TIMEOUT);
         keepAliveSeconds = config.integer(ConfigKey.TCP_KEEPALIVE);
-        hz = Math.max(1, Math.min(500, config.integer(ConfigKey.HZ)));
+        hz = Math.clamp(config.integer(ConfigKey.HZ), 1, 500);
         lfu = config.isLfu();
         maxMemoryBytes = config.number(ConfigKey.MAXMEMORY);
         maxClientsMemory = config.number(ConfigKey.MAXMEMORY_CLIENTS);

@@ -131,7 +131,7 @@ public final class Upstream implements StreamHandler {
         }
         long remainingNs = first.sentNs + timeoutMs * NANOS_PER_MILLI - clock.runningNs();
         if (remainingNs > 0) {
-            timeoutTimer = timers.after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
+            timeoutTimer = timers.after(Math.ceilDiv(remainingNs, NANOS_PER_MILLI), this::checkTimeout);
         } else if (open || owner.timesOutWhileConnecting()) {
             fail(DisconnectReason.TIMED_OUT);
         } else {

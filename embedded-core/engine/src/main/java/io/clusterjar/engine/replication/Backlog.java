@@ -29,7 +29,7 @@ class Backlog {
      * {@code endOffset}.
      */
     Backlog(long sizeBytes, long endOffset) {
-        this.sizeBytes = (int) Math.min(Integer.MAX_VALUE - 64, Math.max(MIN_SIZE_BYTES, sizeBytes));
+        this.sizeBytes = Math.clamp(sizeBytes, MIN_SIZE_BYTES, Integer.MAX_VALUE - 64);
         this.limitBytes = this.sizeBytes;
         this.ring = new byte[Math.min(INITIAL_CAPACITY_BYTES, this.sizeBytes)];
         this.endOffset = endOffset;

@@ -16,21 +16,21 @@ final class ResyncBackoff {
 
     /** Doubles the delay and returns it. */
     long onRefused(long monotonicMs) {
-        delayMs = Math.min(MAX_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+        delayMs = Math.clamp(delayMs * 2, FIRST_DELAY_MS, MAX_DELAY_MS);
         refusedAtMs = monotonicMs;
         return delayMs;
     }
 
     /** Like {@link #onRefused}, but with a higher limit, for a snapshot that needs another version or a module. */
     long onUnsupported(long monotonicMs) {
-        delayMs = Math.min(MAX_RELOAD_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+        delayMs = Math.clamp(delayMs * 2, FIRST_DELAY_MS, MAX_RELOAD_DELAY_MS);
         refusedAtMs = monotonicMs;
         return delayMs;
     }
 
     /** Like {@link #onRefused}, but longer, for an attempt that has interrupted the clients of the replica. */
     long onReloaded(long monotonicMs) {
-        delayMs = Math.min(MAX_RELOAD_DELAY_MS, Math.max(MAX_DELAY_MS, delayMs * 2));
+        delayMs = Math.clamp(delayMs * 2, MAX_DELAY_MS, MAX_RELOAD_DELAY_MS);
         refusedAtMs = monotonicMs;
         return delayMs;
     }
@@ -38,7 +38,7 @@ final class ResyncBackoff {
     /** Like {@link #onRefused}, but shorter and only from the second failure on, for a cause that can pass by itself. */
     void onFailed(long monotonicMs) {
         if (failedBefore && isDue(monotonicMs)) {
-            delayMs = Math.min(MAX_TRANSFER_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+            delayMs = Math.clamp(delayMs * 2, FIRST_DELAY_MS, MAX_TRANSFER_DELAY_MS);
             refusedAtMs = monotonicMs;
         }
         failedBefore = true;

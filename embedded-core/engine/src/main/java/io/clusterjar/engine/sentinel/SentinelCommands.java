@@ -235,7 +235,7 @@ final class SentinelCommands implements CommandGroup {
         }
         try {
             server.stateMachine()
-                    .monitor(args.text(2), args.text(3), (int) Math.max(-1, Math.min(port, Integer.MAX_VALUE)), (int)
+                    .monitor(args.text(2), args.text(3), Math.clamp(port, -1, Integer.MAX_VALUE), (int)
                             Math.min(quorum, Integer.MAX_VALUE));
         } catch (InvalidInstanceException e) {
             throw new CommandError("ERR " + e.text());

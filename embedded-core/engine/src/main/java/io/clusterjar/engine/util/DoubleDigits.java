@@ -80,11 +80,7 @@ record DoubleDigits(long digits, int scale) {
 
     /** Returns the rounded upper 64 bits of the product. */
     private static long multiplyHigh(long a, long b) {
-        long mask = 0xffffffffL;
-        long middle = (a >>> 32) * (b & mask);
-        long other = (a & mask) * (b >>> 32);
-        long rest = (middle & mask) + (other & mask) + ((a & mask) * (b & mask) >>> 32) + (1L << 31);
-        return (a >>> 32) * (b >>> 32) + (middle >>> 32) + (other >>> 32) + (rest >>> 32);
+        return Math.unsignedMultiplyHigh(a, b) + (a * b >>> (Long.SIZE - 1));
     }
 
     /** Generates digits of the upper bound until the remainder is within the interval between the bounds. */

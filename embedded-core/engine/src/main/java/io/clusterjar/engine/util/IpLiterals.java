@@ -1,7 +1,6 @@
 package io.clusterjar.engine.util;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 
 /** Parses and classifies IP address literals. No method looks up a host name. */
@@ -30,8 +29,8 @@ public final class IpLiterals {
     /** Returns the address of a literal. A zone that names no interface of this machine gives none. */
     public static Optional<InetAddress> parse(String text) {
         try {
-            return isScopedLiteral(text) ? Optional.of(InetAddress.getByName(text)) : Optional.empty();
-        } catch (UnknownHostException unknownZone) {
+            return isScopedLiteral(text) ? Optional.of(InetAddress.ofLiteral(text)) : Optional.empty();
+        } catch (IllegalArgumentException unknownZone) {
             return Optional.empty();
         }
     }

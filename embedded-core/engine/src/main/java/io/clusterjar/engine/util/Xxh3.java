@@ -122,7 +122,7 @@ public final class Xxh3 {
 
     /** Returns the exclusive or of the halves of the unsigned 128-bit product. */
     private static long multiplyAndFold(long a, long b) {
-        return (a * b) ^ (Math.multiplyHigh(a, b) + (a >> 63 & b) + (b >> 63 & a));
+        return (a * b) ^ Math.unsignedMultiplyHigh(a, b);
     }
 
     private static long avalanche(long value) {

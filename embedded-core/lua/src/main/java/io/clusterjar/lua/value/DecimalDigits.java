@@ -157,7 +157,7 @@ final class DecimalDigits {
             return UNCERTAIN;
         }
         // the exact product exceeds this by less than 2
-        long product = multiplyHigh(mantissa, factor);
+        long product = Math.unsignedMultiplyHigh(mantissa, factor);
         long integral = product >>> fractionBits;
         long fraction = product & (1L << fractionBits) - 1;
         long half = 1L << fractionBits - 1;
@@ -168,10 +168,5 @@ final class DecimalDigits {
             return integral + 1;
         }
         return fraction <= half - 2 ? integral : UNCERTAIN;
-    }
-
-    /** Returns the upper 64 bits of an unsigned product. */
-    private static long multiplyHigh(long a, long b) {
-        return Math.multiplyHigh(a, b) + (a >> 63 & b) + (b >> 63 & a);
     }
 }

@@ -58,7 +58,7 @@ final class Chunk {
     }
 
     int usedBytes() {
-        return (end.bit + Long.SIZE - 1) / Long.SIZE * Long.BYTES;
+        return Math.ceilDiv(end.bit, Long.SIZE) * Long.BYTES;
     }
 
     long memoryBytes() {
@@ -241,7 +241,7 @@ final class Chunk {
             throw in.corrupt("a time series chunk has an invalid size");
         }
         in.reserveMemory(OVERHEAD_BYTES + 2L * stream.length);
-        Chunk chunk = new Chunk(compressed, (stream.length + Long.BYTES - 1) / Long.BYTES * Long.BYTES);
+        Chunk chunk = new Chunk(compressed, Math.ceilDiv(stream.length, Long.BYTES) * Long.BYTES);
         byte[] padded = Arrays.copyOf(stream, chunk.sizeBytes + (1 + SAMPLE_WORDS) * Long.BYTES);
         chunk.words = new long[padded.length / Long.BYTES];
         Arrays.setAll(chunk.words, word -> Bytes.longLe(padded, word * Long.BYTES));

@@ -25,7 +25,7 @@ record Settings(
     }
 
     static long nearestChunkSize(long bytes) {
-        return Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, bytes)) / Long.BYTES * Long.BYTES;
+        return Math.clamp(bytes, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES) / Long.BYTES * Long.BYTES;
     }
 
     String encoding() {

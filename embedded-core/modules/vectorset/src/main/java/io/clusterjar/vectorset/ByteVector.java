@@ -20,7 +20,7 @@ final class ByteVector extends Vector {
     ByteVector(byte[] bytes, float norm, float range) {
         super(norm, range);
         dimensions = bytes.length;
-        words = new int[(dimensions + Integer.BYTES - 1) / Integer.BYTES];
+        words = new int[Math.ceilDiv(dimensions, Integer.BYTES)];
         ByteBuffer.wrap(Arrays.copyOf(bytes, words.length * Integer.BYTES))
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .asIntBuffer()
@@ -44,7 +44,7 @@ final class ByteVector extends Vector {
         return other -> {
             int product = product(((ByteVector) other).words, first, second, third, fourth);
             float cosine = product * (step * (other.range / STEPS));
-            return 1 - Math.max(-1, Math.min(1, cosine));
+            return 1 - Math.clamp(cosine, -1f, 1f);
         };
     }
 

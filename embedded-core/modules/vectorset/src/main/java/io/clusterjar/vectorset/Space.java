@@ -16,7 +16,7 @@ record Space(int dimensions, Quantization quantization) {
         return switch (quantization) {
             case NOQUANT -> dimensions * Float.BYTES;
             case Q8 -> dimensions;
-            case BIN -> (dimensions + Long.SIZE - 1) / Long.SIZE * Long.BYTES;
+            case BIN -> Math.ceilDiv(dimensions, Long.SIZE) * Long.BYTES;
         };
     }
 

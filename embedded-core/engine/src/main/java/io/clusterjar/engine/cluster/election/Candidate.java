@@ -165,7 +165,7 @@ public final class Candidate {
 
     private int delayUnitMs() {
         return context.has(ClusterFeature.FAST_ELECTIONS)
-                ? (int) Math.max(1, Math.min(DELAY_UNIT_MS, context.nodeTimeoutMs() / UNITS_PER_NODE_TIMEOUT))
+                ? Math.clamp(context.nodeTimeoutMs() / UNITS_PER_NODE_TIMEOUT, 1, DELAY_UNIT_MS)
                 : DELAY_UNIT_MS;
     }
 

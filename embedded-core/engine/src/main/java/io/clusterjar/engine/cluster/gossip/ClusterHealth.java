@@ -72,7 +72,7 @@ final class ClusterHealth {
         if (ok == state.ok) {
             return;
         }
-        long delayMs = Math.max(MIN_REJOIN_DELAY_MS, Math.min(settings.nodeTimeoutMs(), MAX_REJOIN_DELAY_MS));
+        long delayMs = Math.clamp(settings.nodeTimeoutMs(), MIN_REJOIN_DELAY_MS, MAX_REJOIN_DELAY_MS);
         if (ok && !ignoresFlags && state.myself().isMaster() && nowMs - minorityMs < delayMs) {
             return; // after a partition heals, a newer configuration may still arrive
         }

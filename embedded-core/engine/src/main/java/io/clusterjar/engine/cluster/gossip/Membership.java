@@ -266,7 +266,7 @@ public final class Membership {
     }
 
     private long throttledDialTicks() {
-        return (settings.nodeTimeoutMs() / THROTTLED_DIALS_PER_TIMEOUT + CRON_PERIOD_MS - 1) / CRON_PERIOD_MS;
+        return Math.ceilDiv(settings.nodeTimeoutMs() / THROTTLED_DIALS_PER_TIMEOUT, CRON_PERIOD_MS);
     }
 
     long handshakeTimeoutMs() {

@@ -89,7 +89,7 @@ enum BitOperation {
             for (int i = 0; i < sources.length; i++) {
                 StringValue source = sources[i];
                 int rest = source == null ? 0 : source.lengthBytes() - from;
-                lengths[i] = Math.max(0, Math.min(CHUNK_BYTES, rest));
+                lengths[i] = Math.clamp(rest, 0, CHUNK_BYTES);
                 parts[i] = source == null || rest <= 0 ? Bytes.EMPTY : source.toBytes(from, lengths[i]);
             }
             byte[] part = compute(parts, lengths, Math.min(CHUNK_BYTES, longest - from));

@@ -62,7 +62,7 @@ final class SearchArea {
                 step--;
             }
         }
-        return Math.max(1, Math.min(GeoCell.MAX_STEP, step));
+        return Math.clamp(step, 1, GeoCell.MAX_STEP);
     }
 
     private boolean isCovered() {

@@ -46,7 +46,7 @@ final class AofReader {
         this.memory = memory;
         base = offset;
         end = readAhead.length;
-        buffer = new byte[Math.max(readAhead.length, (int) Math.min(BUFFER_BYTES, Math.max(64, source.lengthBytes())))];
+        buffer = new byte[Math.max(readAhead.length, Math.clamp(source.lengthBytes(), 64, BUFFER_BYTES))];
         System.arraycopy(readAhead, 0, buffer, 0, end);
     }
 

@@ -19,7 +19,7 @@ final class RewriteBackoff {
     void onFailure(long nowMs) {
         failures++;
         if (failures >= FAILURE_THRESHOLD) {
-            minutes = Math.min(MAX_MINUTES, Math.max(1, minutes * 2));
+            minutes = Math.clamp(minutes * 2L, 1, MAX_MINUTES);
             untilMs = nowMs + minutes * MINUTE_MS;
         }
     }

@@ -47,7 +47,7 @@ public final class RdbInput {
         this.source = source;
         this.claim = claim;
         this.lengthBytes = source.lengthBytes();
-        this.buffer = new byte[(int) Math.min(BUFFER_BYTES, Math.max(MIN_BUFFER_BYTES, lengthBytes))];
+        this.buffer = new byte[Math.clamp(lengthBytes, MIN_BUFFER_BYTES, BUFFER_BYTES)];
     }
 
     /** Reads the first {@code lengthBytes} of an array without copying it. */

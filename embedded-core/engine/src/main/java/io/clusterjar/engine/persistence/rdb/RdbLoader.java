@@ -99,7 +99,7 @@ public final class RdbLoader implements RdbVisitor {
     @Override
     public void database(int index, long keys, long expires) {
         if (index < keyspace.count() && !discardsKeys) {
-            keyspace.db(index).expand((int) Math.min(MAX_SIZE_HINT, Math.max(0, keys)));
+            keyspace.db(index).expand(Math.clamp(keys, 0, MAX_SIZE_HINT));
         }
     }
 

@@ -112,7 +112,7 @@ public final class RdbModuleData implements ModuleInput {
 
     static void skipFields(RdbInput in, Runnable stringReader) {
         for (long tag = in.length(); tag != ModuleOps.TAG_END; tag = in.length()) {
-            switch ((int) Math.max(Math.min(tag, 99), -1)) {
+            switch (Math.clamp(tag, -1, 99)) {
                 case ModuleOps.TAG_SIGNED, ModuleOps.TAG_UNSIGNED -> in.length();
                 case ModuleOps.TAG_FLOAT -> in.skip(Float.BYTES);
                 case ModuleOps.TAG_DOUBLE -> in.skip(Double.BYTES);

@@ -112,7 +112,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
 
     @Override
     public int nodeTimeoutTicks() {
-        return (int) Math.max(2, Math.min(nodeTimeoutMs() / Membership.CRON_PERIOD_MS, Integer.MAX_VALUE));
+        return Math.clamp(nodeTimeoutMs() / Membership.CRON_PERIOD_MS, 2, Integer.MAX_VALUE);
     }
 
     @Override

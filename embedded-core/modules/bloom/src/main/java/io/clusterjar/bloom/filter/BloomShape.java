@@ -18,7 +18,7 @@ record BloomShape(long capacity, double errorRate, long hashes, double bitsPerIt
     /** Returns the optimal dimensions. The caller checks the size before it allocates. */
     static BloomShape of(long capacity, double errorRate) {
         double bitsPerItem = -StrictMath.log(errorRate) / LN_2_SQUARED;
-        long bits = Math.max(1, Math.min((long) (capacity * bitsPerItem), MAX_BITS));
+        long bits = Math.clamp((long) (capacity * bitsPerItem), 1, MAX_BITS);
         long hashes = (long) Math.ceil(bitsPerItem * LN_2);
         return new BloomShape(capacity, errorRate, hashes, bitsPerItem, (bits + Long.SIZE - 1) & -Long.SIZE);
     }

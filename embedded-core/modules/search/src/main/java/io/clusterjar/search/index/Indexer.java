@@ -169,7 +169,7 @@ final class Indexer {
     private void abandon(long nowMs) {
         isAbandoned = true;
         abandonedAtMs = nowMs;
-        retryMs = Math.min(MAX_RETRY_MS, Math.max(FIRST_RETRY_MS, 2 * retryMs));
+        retryMs = Math.clamp(2 * retryMs, FIRST_RETRY_MS, MAX_RETRY_MS);
         clear();
         index.memory.releaseSince(0);
     }

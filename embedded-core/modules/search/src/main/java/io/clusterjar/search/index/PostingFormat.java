@@ -116,7 +116,7 @@ final class PostingFormat {
     static int varintBytes(long value) {
         return (value & -MORE) == 0
                 ? 1
-                : (Long.SIZE - Long.numberOfLeadingZeros(value) + BITS_PER_BYTE - 1) / BITS_PER_BYTE;
+                : Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value), BITS_PER_BYTE);
     }
 
     /** Returns the offset after the number. */

@@ -36,7 +36,7 @@ public enum ElementType {
         return switch (this) {
             case FLOAT32 -> Float.intBitsToFloat(Bytes.intLe(blob, at));
             case FLOAT64 -> Double.longBitsToDouble(Bytes.longLe(blob, at));
-            case FLOAT16 -> fromHalf(Bytes.shortLe(blob, at));
+            case FLOAT16 -> Float.float16ToFloat((short) Bytes.shortLe(blob, at));
             case BFLOAT16 -> Float.intBitsToFloat(Bytes.shortLe(blob, at) << 16);
             case INT8 -> blob[at];
             case UINT8 -> blob[at] & 0xff;
@@ -58,20 +58,7 @@ public enum ElementType {
         }
     }
 
-    private static double fromHalf(int bits) {
-        int magnitude = bits & (HALF_SIGN - 1);
-        double value;
-        if (magnitude >= HALF_INFINITY) {
-            value = magnitude == HALF_INFINITY ? Double.POSITIVE_INFINITY : Double.NaN;
-        } else {
-            // Subnormal numbers have the same step as the lowest normal exponent.
-            int steps = Math.max(0, (magnitude >> HALF_FRACTION_BITS) - 1);
-            int significand = magnitude - (steps << HALF_FRACTION_BITS);
-            value = Math.scalb((double) significand, steps + HALF_MIN_EXPONENT - HALF_FRACTION_BITS);
-        }
-        return (bits & HALF_SIGN) == 0 ? value : -value;
-    }
-
+    /** Rounds once. {@link Float#floatToFloat16} would round to a float first. */
     private static int toHalf(double value) {
         if (Double.isNaN(value)) {
             return HALF_NAN;
