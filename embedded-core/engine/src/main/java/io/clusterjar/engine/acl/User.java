@@ -65,7 +65,7 @@ public final class User {
     }
 
     private void updateUnrestricted() {
-        unrestricted = unrestrictedBySelector || selectors.get(0).isUnrestricted();
+        unrestricted = unrestrictedBySelector || selectors.getFirst().isUnrestricted();
     }
 
     // ---- rules
@@ -104,7 +104,7 @@ public final class User {
                     selectors.add(added);
                     unrestrictedBySelector |= added.isUnrestricted();
                 } else {
-                    selectors.get(0).apply(rule);
+                    selectors.getFirst().apply(rule);
                 }
             }
         }
@@ -287,7 +287,7 @@ public final class User {
         StringBuilder line = new StringBuilder("user ").append(name);
         flags().forEach(flag -> line.append(' ').append(flag));
         passwords.forEach(hash -> line.append(" #").append(hash));
-        line.append(' ').append(selectors.get(0));
+        line.append(' ').append(selectors.getFirst());
         for (AclSelector selector : selectors.subList(1, selectors.size())) {
             line.append(" (").append(selector).append(')');
         }

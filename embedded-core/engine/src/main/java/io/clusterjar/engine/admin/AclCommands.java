@@ -97,14 +97,14 @@ final class AclCommands implements CommandGroup {
         if (user == null) {
             return reply.nullBulk();
         }
-        int databaseFields = user.selectors().get(0).databaseRules() == null ? 0 : 1;
+        int databaseFields = user.selectors().getFirst().databaseRules() == null ? 0 : 1;
         reply.map(6 + databaseFields);
         reply.bulk("flags");
         reply.set(user.flags().size());
         user.flags().forEach(reply::bulk);
         reply.bulk("passwords");
         reply.texts(user.passwords());
-        write(reply, user.selectors().get(0));
+        write(reply, user.selectors().getFirst());
         reply.bulk("selectors");
         reply.array(user.selectors().size() - 1);
         for (AclSelector selector : user.selectors().subList(1, user.selectors().size())) {

@@ -73,7 +73,7 @@ final class LatencyDoctor {
                         .mapToLong(sample -> Math.abs(mean - sample.latencyMs()))
                         .sum()
                 / count;
-        long spanSeconds = Math.max(1, nowSeconds - samples.get(0).timeSeconds());
+        long spanSeconds = Math.max(1, nowSeconds - samples.getFirst().timeSeconds());
         return event.name() + ": " + count + " latency spikes (average " + mean + "ms, mean deviation " + deviation
                 + "ms, period " + InfoText.decimal((double) spanSeconds / count) + " sec). Worst all time event "
                 + event.maxMs() + "ms.";

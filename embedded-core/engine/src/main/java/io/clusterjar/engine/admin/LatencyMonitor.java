@@ -40,7 +40,7 @@ final class LatencyMonitor {
                 return;
             }
             if (samples.size() == MAX_SAMPLES) {
-                samples.remove(0);
+                samples.removeFirst();
             }
             samples.add(new Sample(timeSeconds, latencyMs));
         }
@@ -55,7 +55,7 @@ final class LatencyMonitor {
         }
 
         Sample latest() {
-            return samples.get(samples.size() - 1);
+            return samples.getLast();
         }
 
         /** Returns the maximum since the event was last reset. */

@@ -185,7 +185,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
             for (String host : hosts) {
                 Listener endpoint = Listener.ofBus(new Address(host, busAddress.port()), tls);
                 listeners.add(net.listenWhenAssigned(endpoint, this));
-                busAddress = busAddress.withPort(listeners.get(0).address().port());
+                busAddress = busAddress.withPort(listeners.getFirst().address().port());
             }
         } catch (UncheckedIOException e) {
             listeners.forEach(Net.Binding::close);

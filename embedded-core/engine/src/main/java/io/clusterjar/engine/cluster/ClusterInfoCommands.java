@@ -199,7 +199,7 @@ final class ClusterInfoCommands {
         }
         if (isExtended()) {
             reply.bulk("id");
-            outcome = reply.bulk(shard.get(0).shardId());
+            outcome = reply.bulk(shard.getFirst().shardId());
         }
         return outcome;
     }

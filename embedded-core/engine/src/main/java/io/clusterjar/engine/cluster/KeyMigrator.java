@@ -25,6 +25,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,7 @@ public final class KeyMigrator {
     private final Net net;
     private final Timers timers;
     private final Clock clock;
-    private final Map<String, MigrationSocket> sockets = new LinkedHashMap<>();
+    private final SequencedMap<String, MigrationSocket> sockets = new LinkedHashMap<>();
     private @Nullable Migration running;
     private @Nullable MigrationSocket activeSocket;
     private Timers.@Nullable Timer deadline;
@@ -148,7 +149,7 @@ public final class KeyMigrator {
             return;
         }
         if (sockets.size() >= SOCKET_LIMIT) {
-            drop(sockets.values().iterator().next());
+            drop(sockets.firstEntry().getValue());
         }
         MigrationSocket socket = new MigrationSocket(this, migration.options, net, target);
         activeSocket = socket;

@@ -57,7 +57,7 @@ public final class IncludeStack {
 
     /** Finishes reading the innermost file. */
     public void pop() {
-        open.remove(open.size() - 1);
+        open.removeLast();
     }
 
     private static IllegalArgumentException exceeded(String name, String limit) {

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public final class Tracking implements KeyListener, CallListener, UsedMemory.Cli
     private final KeyEvents.ListenerHandle registration;
     private final KeyFinder keys = new KeyFinder();
     /** The IDs of the clients that have read each key, oldest key first. */
-    private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
+    private final SequencedMap<String, Set<Long>> readers = new LinkedHashMap<>();
 
     private final Map<String, Prefix> prefixes = new TreeMap<>();
     private final Map<Long, Connection> clients = new LinkedHashMap<>();
@@ -291,7 +292,7 @@ public final class Tracking implements KeyListener, CallListener, UsedMemory.Cli
         if (!readers.isEmpty()) {
             long limit = env.config().number(ConfigKey.TRACKING_TABLE_MAX_KEYS);
             while (limit > 0 && readers.size() > limit) {
-                invalidate(readers.keySet().iterator().next(), null);
+                invalidate(readers.firstEntry().getKey(), null);
             }
         }
         for (Prefix prefix : prefixes.values()) {

@@ -361,7 +361,7 @@ public final class BlockedClients implements KeyListener {
         if (queue == null) {
             return;
         }
-        Connection first = queue.iterator().next(); // it usually consumes the value, so avoid copying a long queue
+        Connection first = queue.getFirst(); // it usually consumes the value, so avoid copying a long queue
         serve(first, find(name));
         if (queue.isEmpty() || (find(name) == null && noKeyClients == 0)) {
             return;

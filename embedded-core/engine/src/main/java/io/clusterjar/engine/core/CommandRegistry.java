@@ -115,7 +115,7 @@ final class CommandRegistry {
         Deferred next = deferred.get(index);
         List<CommandGroup> groups = next.groups;
         if (groups == null) {
-            groups = next.source.createCommands(next.families.get(0));
+            groups = next.source.createCommands(next.families.getFirst());
             next.groups = groups;
         }
         for (; next.nextGroup < groups.size(); next.nextGroup++) {

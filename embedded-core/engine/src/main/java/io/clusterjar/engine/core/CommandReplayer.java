@@ -45,7 +45,7 @@ public final class CommandReplayer implements AutoCloseable {
                 dispatcher,
                 clients,
                 blockedClients,
-                new Request(client.caller, commands.created().get(0), new Args()));
+                new Request(client.caller, commands.created().getFirst(), new Args()));
     }
 
     public boolean isKnown(Args args) {

@@ -230,7 +230,7 @@ public final class Dataset {
             propagation.suspend();
         }
         if (!keys.isEmpty()) {
-            history.onSlotDeleted(Slots.slotOf(keys.get(0)));
+            history.onSlotDeleted(Slots.slotOf(keys.getFirst()));
         }
     }
 

@@ -148,7 +148,7 @@ final class Eviction {
         }
         while (populatePool()) {
             while (!candidates.isEmpty()) {
-                KeyName name = candidates.remove(candidates.size() - 1).name;
+                KeyName name = candidates.removeLast().name;
                 Database database = dataset.database(name.database());
                 KeyEntry entry = database.find(name.key());
                 if (entry != null && isEvictable(entry)) {
@@ -194,7 +194,7 @@ final class Eviction {
             }
             return found.isEmpty();
         });
-        return found.isEmpty() ? null : database.find(found.get(0));
+        return found.isEmpty() ? null : database.find(found.getFirst());
     }
 
     private boolean isProtected(Database database, KeyEntry entry) {
@@ -229,7 +229,7 @@ final class Eviction {
         if (position > 0 || !isFull) {
             candidates.add(position, new Candidate(new KeyName(database.index(), entry.key()), rank));
             if (isFull) {
-                candidates.remove(0);
+                candidates.removeFirst();
             }
         }
     }

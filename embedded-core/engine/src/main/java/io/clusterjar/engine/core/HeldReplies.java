@@ -146,7 +146,7 @@ public final class HeldReplies implements CallListener {
             unconfirmed.forEach(client -> ReplyHold.of(client).fail());
             env.log()
                     .warning("Closing " + unconfirmed.size() + " client(s) whose replies were not confirmed " + when
-                            + ", such as " + unconfirmed.get(0).remoteAddress());
+                            + ", such as " + unconfirmed.getFirst().remoteAddress());
         }
     }
 }

@@ -6,6 +6,7 @@ import io.clusterjar.engine.notification.KeyName;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class ReplicaExpiry implements KeyListener {
     /** Keys changed since the last cycle, with or without a TTL. */
     private final Set<KeyName> changed = new LinkedHashSet<>();
     /** Keys with a TTL, least recently examined first. */
-    private final Set<KeyName> expiring = new LinkedHashSet<>();
+    private final SequencedSet<KeyName> expiring = new LinkedHashSet<>();
 
     ReplicaExpiry(NodeEnvironment env, Dataset dataset, ExecutionState execution, NodeRole role, Expiry expiry) {
         this.env = env;
@@ -103,8 +104,7 @@ final class ReplicaExpiry implements KeyListener {
         }
         changed.clear();
         for (int remaining = Math.min(expiring.size(), CYCLE_LIMIT); remaining > 0; remaining--) {
-            KeyName name = expiring.iterator().next();
-            expiring.remove(name);
+            KeyName name = expiring.removeFirst();
             Database db = dataset.database(name.database());
             KeyEntry entry = db.find(name.key());
             if (entry == null || entry.expireAtMs() == KeyEntry.NEVER) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -23,8 +24,8 @@ public final class FailedRequests {
     private static final int MAX_WORD_BYTES = 64;
     private static final int MAX_ERROR_BYTES = 512;
 
-    private final Map<ServerProfile, Set<List<String>>> byProfile = new TreeMap<>();
-    private final Set<String> moduleErrors = new LinkedHashSet<>();
+    private final Map<ServerProfile, SequencedSet<List<String>>> byProfile = new TreeMap<>();
+    private final SequencedSet<String> moduleErrors = new LinkedHashSet<>();
 
     /** Adds a request. An argument that cannot be a command, option or parameter name is stored as an empty string. */
     public void add(ServerProfile profile, Args args) {
@@ -32,11 +33,10 @@ public final class FailedRequests {
         for (int i = 0; i < Math.min(args.count(), MAX_ARGS); i++) {
             words.add(isWord(args, i) ? args.text(i) : "");
         }
-        Set<List<String>> requests = byProfile.computeIfAbsent(profile, _ -> new LinkedHashSet<>());
-        requests.remove(words);
-        requests.add(words);
+        SequencedSet<List<String>> requests = byProfile.computeIfAbsent(profile, _ -> new LinkedHashSet<>());
+        requests.addLast(words);
         if (requests.size() > MAX_REQUESTS) {
-            requests.remove(requests.iterator().next());
+            requests.removeFirst();
         }
     }
 
@@ -69,10 +69,9 @@ public final class FailedRequests {
         int length = out.length() - start - "-\r\n".length();
         if (length > 0 && length <= MAX_ERROR_BYTES) {
             String text = new String(out.buffer(), start + 1, length, StandardCharsets.ISO_8859_1);
-            moduleErrors.remove(text);
-            moduleErrors.add(text);
+            moduleErrors.addLast(text);
             if (moduleErrors.size() > MAX_REQUESTS) {
-                moduleErrors.remove(moduleErrors.iterator().next());
+                moduleErrors.removeFirst();
             }
         }
     }

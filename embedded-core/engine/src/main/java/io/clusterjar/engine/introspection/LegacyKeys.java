@@ -17,7 +17,7 @@ record LegacyKeys(int first, int last, int step, boolean movable) {
         if (specs.isEmpty()) {
             return new LegacyKeys(0, 0, 0, false);
         }
-        if (specs.size() == 1 && specs.get(0) instanceof KeySpec.Range only) {
+        if (specs.size() == 1 && specs.getFirst() instanceof KeySpec.Range only) {
             return new LegacyKeys(only.index(), end(only), only.step(), incomplete(only));
         }
         int first = 0;

@@ -196,7 +196,7 @@ public final class ClientListeners implements ConfigListener {
         }
         List<BindAddress> interfaces = BindAddress.of(config);
         String first = BindAddress.covers(interfaces, initialAddress.host())
-                ? interfaces.get(0).host()
+                ? interfaces.getFirst().host()
                 : initialAddress.host();
         return new Address(first, initialAddress.port()).connectable().host();
     }
@@ -283,7 +283,7 @@ public final class ClientListeners implements ConfigListener {
         if (port != 0 && !requested.isEmpty()) {
             boolean keepsHost = BindAddress.covers(requested, initialAddress.host());
             address = new Address(
-                    keepsHost ? initialAddress.host() : requested.get(0).host(), port);
+                    keepsHost ? initialAddress.host() : requested.getFirst().host(), port);
         }
     }
 

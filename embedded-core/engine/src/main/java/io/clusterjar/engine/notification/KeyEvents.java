@@ -42,7 +42,7 @@ public final class KeyEvents {
     /** Adds a listener like {@link #add}, but before all others. */
     public ListenerHandle addFirst(KeyListener listener) {
         ListenerHandle registration = new ListenerHandle(listener);
-        registrations.add(0, registration);
+        registrations.addFirst(registration);
         return registration;
     }
 

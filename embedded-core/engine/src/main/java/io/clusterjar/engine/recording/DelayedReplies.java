@@ -3,6 +3,7 @@ package io.clusterjar.engine.recording;
 import io.clusterjar.engine.protocol.Args;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /** The latest writes of a node whose replies a network fault delays. Confined to the node's thread. */
 final class DelayedReplies {
@@ -11,7 +12,7 @@ final class DelayedReplies {
     private record Reply(ReplyProgress connection, long startBytes, long atNs) {}
 
     /** By the hash of the client and the command, oldest first. */
-    private final Map<Long, Reply> replies = new LinkedHashMap<>();
+    private final SequencedMap<Long, Reply> replies = new LinkedHashMap<>();
 
     /**
      * Adds a write, and returns for how long its client has been missing the reply to the same command, or 0.
@@ -25,7 +26,7 @@ final class DelayedReplies {
         }
         Reply earlier = replies.remove(hash);
         if (replies.size() == MAX_WRITES) {
-            replies.remove(replies.keySet().iterator().next());
+            replies.pollFirstEntry();
         }
         replies.put(hash, new Reply(from, startBytes, nowNs));
         return earlier != null && earlier.connection.deliveredBytes() <= earlier.startBytes ? nowNs - earlier.atNs : 0;

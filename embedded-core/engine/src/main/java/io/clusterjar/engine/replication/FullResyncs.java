@@ -89,7 +89,7 @@ final class FullResyncs {
         }
         if (!withKeys.isEmpty()
                 && snapshotWriter.task() == null) { // otherwise they wait until the snapshot writer is free
-            RdbDialect dialect = replication.replicas().rdbDialect(withKeys.get(0));
+            RdbDialect dialect = replication.replicas().rdbDialect(withKeys.getFirst());
             if (withKeys.size() > 1) {
                 withKeys.removeIf(link -> replication.replicas().rdbDialect(link) != dialect);
             }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Counts, per replica address, consecutive disconnections after receiving an RDB. Redis 7.0 behaves this way: it
@@ -13,7 +14,7 @@ import java.util.Map;
 final class RdbVersionFallback {
     private static final int MAX_REPLICAS = 1000;
 
-    private final Map<String, Integer> failures = new LinkedHashMap<>();
+    private final SequencedMap<String, Integer> failures = new LinkedHashMap<>();
 
     /** Records a disconnection. {@code loaded} is true if the replica acknowledged after receiving the RDB. */
     void onDisconnected(String replica, boolean loaded) {
@@ -23,7 +24,7 @@ final class RdbVersionFallback {
         }
         failures.merge(replica, 1, Integer::sum);
         if (failures.size() > MAX_REPLICAS) {
-            failures.remove(failures.keySet().iterator().next());
+            failures.pollFirstEntry();
         }
     }
 

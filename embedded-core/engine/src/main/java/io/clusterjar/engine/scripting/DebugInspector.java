@@ -77,7 +77,7 @@ final class DebugInspector {
     }
 
     void printAll() {
-        List<StackLevel.Variable> variables = sandbox.lua.stack().get(0).variables();
+        List<StackLevel.Variable> variables = sandbox.lua.stack().getFirst().variables();
         for (StackLevel.Variable variable : variables) {
             printValue("<value> " + variable.name() + " = ", variable.value());
         }

@@ -92,7 +92,7 @@ final class DebugSession implements LineListener {
     /** Stops the script between two instructions, because it has not reached a stopping line in time. */
     void interrupt() {
         String cause = stepping ? "step over" : "timeout reached, infinite loop?";
-        source.current(sandbox.lua.stack().get(0).line());
+        source.current(sandbox.lua.stack().getFirst().line());
         stop(cause);
     }
 

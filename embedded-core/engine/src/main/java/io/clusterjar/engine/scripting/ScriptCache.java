@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ final class ScriptCache {
     private final @Nullable CompiledScript[] recentByName = new CompiledScript[RECENT_SLOTS];
     private final @Nullable CompiledScript[] recentBySource = new CompiledScript[RECENT_SLOTS];
     /** The scripts that can be evicted, least recently used first. */
-    private final Map<String, CompiledScript> evictable = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, CompiledScript> evictable = new LinkedHashMap<>(16, 0.75f, true);
 
     private long bytes;
 
@@ -93,8 +94,7 @@ final class ScriptCache {
     void makeEvictable(CompiledScript script) {
         evictable.put(script.name(), script);
         if (evictable.size() > MAX_EVICTABLE) {
-            CompiledScript oldest = evictable.values().iterator().next();
-            evictable.remove(oldest.name());
+            CompiledScript oldest = evictable.pollFirstEntry().getValue();
             scripts.remove(oldest.name());
             bytes -= oldest.source().length + OVERHEAD_BYTES;
             Arrays.fill(recentByName, null);

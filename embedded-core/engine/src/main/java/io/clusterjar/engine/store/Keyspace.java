@@ -185,7 +185,7 @@ public final class Keyspace {
     /** Calls {@link Database#inlineValues} on all databases, then offloads values that exceed the heap budget. */
     public void inlineValues() {
         while (!pendingInline.isEmpty()) {
-            pendingInline.get(pendingInline.size() - 1).inlineValues();
+            pendingInline.getLast().inlineValues();
         }
         if (heapBytes < Long.MAX_VALUE) {
             offload(heapBytes);

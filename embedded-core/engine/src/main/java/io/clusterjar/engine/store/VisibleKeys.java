@@ -55,7 +55,7 @@ public final class VisibleKeys {
         for (int i = 0; i < Slots.COUNT; i++) {
             int slot = (start + i) % Slots.COUNT;
             if (countInSlot(db, slot) > 0) {
-                return db.find(db.keysInSlot(slot, 1).get(0));
+                return db.find(db.keysInSlot(slot, 1).getFirst());
             }
         }
         return null;

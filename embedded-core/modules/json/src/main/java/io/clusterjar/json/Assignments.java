@@ -115,7 +115,7 @@ final class Assignments {
         Assignment assignment = resolve(call, 1, null, Precondition.NONE, true, new Work(call));
         if (assignment.newName == null
                 && assignment.targets.size() == 1
-                && Locations.isPackedElement(assignment.targets.get(0))) {
+                && Locations.isPackedElement(assignment.targets.getFirst())) {
             throw new CommandError(Errors.PACKED_ELEMENT);
         }
         return apply(call, assignment, true, "json.merge")

@@ -84,7 +84,7 @@ final class Reads {
         if (options.paths.size() > 1) {
             writeSeveral(writer, root, options.paths);
         } else {
-            JsonPath path = JsonPath.compile(options.paths.get(0));
+            JsonPath path = JsonPath.compile(options.paths.getFirst());
             Work work = new Work();
             List<JsonValue> values = path.select(root, work);
             if (path.isLegacy()) {
@@ -154,7 +154,7 @@ final class Reads {
     private static byte @Nullable [] text(Call call, JsonPath path, JsonValue root, Work work) {
         List<JsonValue> values = Replies.charge(path.select(root, work), work);
         if (path.isLegacy()) {
-            return values.isEmpty() ? null : Replies.text(call, values.get(0));
+            return values.isEmpty() ? null : Replies.text(call, values.getFirst());
         }
         return Replies.writer(call, JsonWriter.Layout.COMPACT).array(values).toBytes();
     }
@@ -182,6 +182,6 @@ final class Reads {
         if (values.isEmpty()) {
             throw new CommandError(Errors.NO_PATH);
         }
-        return values.get(0);
+        return values.getFirst();
     }
 }

@@ -87,7 +87,7 @@ final class Graph {
                     connect(element, neighbor, layer);
                 }
             }
-            start = nearest.get(0).element();
+            start = nearest.getFirst().element();
         }
         adopt(element);
     }
@@ -102,7 +102,7 @@ final class Graph {
             return List.of();
         }
         for (int layer = maxLevel(); layer > 0; layer--) {
-            start = searchLayer(probe, start, layer, 1).get(0).element();
+            start = searchLayer(probe, start, layer, 1).getFirst().element();
         }
         LayerSearch search = new LayerSearch(elements, marks, probe, count, filter);
         if (search.run(start, 0, Integer.MAX_VALUE, maxExpansions)) {

@@ -96,7 +96,7 @@ public final class AtomicMigrations {
     /** Adds a task, which replaces a finished attempt with the same ID. */
     void add(MigrationTask task) {
         tasks.removeIf(other -> other.id.equals(task.id) && !other.isUnfinished());
-        tasks.add(0, task);
+        tasks.addFirst(task);
         onTasksChanged();
     }
 

@@ -43,8 +43,8 @@ record Polygon(List<GeoPoint> vertices) {
 
     /** Returns the cell of a corner of the bounding box. Every point of the box has a score between the two corners. */
     GeoCell corner(boolean northEast) {
-        double longitude = vertices.get(0).longitude();
-        double latitude = vertices.get(0).latitude();
+        double longitude = vertices.getFirst().longitude();
+        double latitude = vertices.getFirst().latitude();
         for (GeoPoint vertex : vertices) {
             longitude = northEast ? Math.max(longitude, vertex.longitude()) : Math.min(longitude, vertex.longitude());
             latitude = northEast ? Math.max(latitude, vertex.latitude()) : Math.min(latitude, vertex.latitude());
@@ -55,7 +55,7 @@ record Polygon(List<GeoPoint> vertices) {
     /** Returns true if a ray from the point to the east crosses an odd number of edges. */
     boolean contains(double longitude, double latitude) {
         boolean inside = false;
-        GeoPoint previous = vertices.get(vertices.size() - 1);
+        GeoPoint previous = vertices.getLast();
         for (GeoPoint vertex : vertices) {
             if ((vertex.latitude() > latitude) != (previous.latitude() > latitude)) {
                 double share = (latitude - vertex.latitude()) / (previous.latitude() - vertex.latitude());

@@ -52,7 +52,7 @@ final class ListReads {
         ListValue list = call.read(1, ListValue.class);
         List<Long> found = list == null ? List.of() : positions(call.args(), list, options);
         if (options.count < 0) {
-            return found.isEmpty() ? call.reply().nullBulk() : call.reply().integer(found.get(0));
+            return found.isEmpty() ? call.reply().nullBulk() : call.reply().integer(found.getFirst());
         }
         call.reply().array(found.size());
         found.forEach(call.reply()::integer);

@@ -55,7 +55,7 @@ final class SetAlgebra {
         List<SetValue> sets = sortBySize(lookupSets(call, 2));
         // Start with an intset if the smallest set is one. Otherwise start with a listpack, even for integers.
         SetValue result =
-                sets.isEmpty() || sets.get(0).intset() != null ? new SetValue() : new SetValue(new Listpack());
+                sets.isEmpty() || sets.getFirst().intset() != null ? new SetValue() : new SetValue(new Listpack());
         MemoryBudget budget = MemoryBudget.forStore(call, result);
         intersect(sets, member -> {
             result.add(member, 0, member.length, limits);
@@ -121,7 +121,7 @@ final class SetAlgebra {
     private static SetValue difference(Call call, List<@Nullable SetValue> sets, boolean stored) {
         EncodingLimits limits = Encodings.limits(call.config());
         SetValue result = new SetValue();
-        SetValue first = sets.get(0);
+        SetValue first = sets.getFirst();
         if (first == null) {
             return result;
         }

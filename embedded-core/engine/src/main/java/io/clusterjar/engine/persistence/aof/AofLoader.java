@@ -94,8 +94,8 @@ final class AofLoader implements DatasetLoader {
             }
         }
         if (start != null) {
-            while (!parts.isEmpty() && !parts.get(0).name().equals(start.file())) {
-                completedBytes += files.lengthBytes(parts.remove(0));
+            while (!parts.isEmpty() && !parts.getFirst().name().equals(start.file())) {
+                completedBytes += files.lengthBytes(parts.removeFirst());
             }
             startOffset = start.offsetBytes();
         }
@@ -172,7 +172,7 @@ final class AofLoader implements DatasetLoader {
 
     /** Continues loading the first remaining file. Returns true when that file is complete. */
     private boolean loadFirst(long bytes, CommandReplayer replay) {
-        AofManifest.Part first = parts.get(0);
+        AofManifest.Part first = parts.getFirst();
         AofFileLoader loaded = part;
         if (loaded == null) {
             replay.startFile();
@@ -210,7 +210,7 @@ final class AofLoader implements DatasetLoader {
         boolean isBase = first.equals(files.manifest().base());
         partLog.logLoadedFrom((isBase ? "base file " : "incr file ") + first.name());
         completedBytes += lengthBytes;
-        parts.remove(0);
+        parts.removeFirst();
         return true;
     }
 

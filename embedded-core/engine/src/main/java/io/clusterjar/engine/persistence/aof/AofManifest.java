@@ -58,7 +58,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         List<Part> parts = new ArrayList<>(increments);
         Part first = base;
         if (first != null) {
-            parts.add(0, first);
+            parts.addFirst(first);
         }
         return parts;
     }
@@ -71,11 +71,11 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     }
 
     Part newestIncrement() {
-        return increments.get(increments.size() - 1);
+        return increments.getLast();
     }
 
     private static long newest(List<Part> parts) {
-        return parts.isEmpty() ? 0 : parts.get(parts.size() - 1).sequence;
+        return parts.isEmpty() ? 0 : parts.getLast().sequence;
     }
 
     /**
@@ -88,7 +88,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         long sequence = (old == null ? 0 : old.sequence) + 1;
         List<Part> newHistory = new ArrayList<>(history);
         if (old != null) {
-            newHistory.add(0, old);
+            newHistory.addFirst(old);
         }
         int kept = increments.size() - newIncrements;
         newHistory.addAll(increments.subList(0, kept));

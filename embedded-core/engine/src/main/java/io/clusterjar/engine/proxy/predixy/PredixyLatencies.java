@@ -25,7 +25,7 @@ final class PredixyLatencies {
                     }
                 } else if (line.is("TimeSpan")) {
                     for (ConfNode span : line.children()) {
-                        long last = spans.isEmpty() ? 0 : spans.get(spans.size() - 1);
+                        long last = spans.isEmpty() ? 0 : spans.getLast();
                         spans.add((long) span.number((int) last + 1, Integer.MAX_VALUE));
                     }
                 } // predixy skips other keys in this block

@@ -71,7 +71,7 @@ public final class TwemproxyServer implements ServerInstance {
     /** Returns the listening address of the first pool. */
     @Override
     public Address address() {
-        return pools.get(0).listener().address();
+        return pools.getFirst().listener().address();
     }
 
     /** Returns the listening address of each pool, in file order. */
@@ -129,6 +129,6 @@ public final class TwemproxyServer implements ServerInstance {
 
     @Override
     public InProcessStream connectLocally() {
-        return new InProcessStream(address(), pools.get(0)::accept);
+        return new InProcessStream(address(), pools.getFirst()::accept);
     }
 }

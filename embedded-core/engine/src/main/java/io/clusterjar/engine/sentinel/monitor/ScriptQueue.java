@@ -92,7 +92,7 @@ public final class ScriptQueue {
             if (process != null && process.status() != ScriptProcess.Status.RUNNING) {
                 onExit(job, process, warnings);
             } else if (process != null && job.timeMs(actions.nowMs()) > times.of(Timing.SCRIPT_MAX_RUNTIME)) {
-                warnings.accept("-script-timeout", job.args.get(0) + " " + process.pid());
+                warnings.accept("-script-timeout", job.args.getFirst() + " " + process.pid());
                 process.kill();
             }
         }
@@ -131,7 +131,7 @@ public final class ScriptQueue {
             return;
         }
         if (killed || code != 0) {
-            warnings.accept("-script-error", job.args.get(0) + " " + (killed ? code + " 0" : "0 " + code));
+            warnings.accept("-script-error", job.args.getFirst() + " " + (killed ? code + " 0" : "0 " + code));
         }
         queue.remove(job);
     }

@@ -47,7 +47,7 @@ public record ResyncBackupFile(String name, long number, boolean hasOwnWrites, l
 
     /** Returns the name of the next file. It includes the time, because a machine restores a path only once. */
     static String nextName(List<ResyncBackupFile> existing, long nowMs, boolean hasOwnWrites, long events) {
-        long number = existing.isEmpty() ? 1 : existing.get(existing.size() - 1).number + 1;
+        long number = existing.isEmpty() ? 1 : existing.getLast().number + 1;
         String time = Instant.ofEpochSecond(nowMs / 1000).toString().replaceAll("\\W", "");
         return PREFIX + number + "-" + time + (hasOwnWrites ? "-own" : "-copy")
                 + (events > 0 ? "-" + events + "-events" : "") + ".rdb";

@@ -61,7 +61,7 @@ abstract sealed class Filter extends ModuleValue permits BloomFilter, CuckooFilt
     }
 
     final void removeNewest() {
-        dataBytes -= arrays.remove(arrays.size() - 1).length;
+        dataBytes -= arrays.removeLast().length;
     }
 
     /** Returns the place of an iterator, or null if it is outside the arrays. */

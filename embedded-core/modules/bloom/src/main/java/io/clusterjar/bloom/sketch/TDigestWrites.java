@@ -102,7 +102,7 @@ final class TDigestWrites {
             compression = Math.max(compression, source.compression());
         }
         if (target != null && !options.override()) {
-            sources.add(0, target);
+            sources.addFirst(target);
             compression = target.compression();
         }
         if (options.compression() != 0) {

@@ -86,8 +86,8 @@ public final class JsonPath {
 
     /** Returns the name that a static path ends with, or null if it is the root or ends with an index. */
     public @Nullable String lastName() {
-        return !isRoot() && selectors.get(selectors.size() - 1) instanceof Selector.Names names
-                ? names.names().get(0)
+        return !isRoot() && selectors.getLast() instanceof Selector.Names names
+                ? names.names().getFirst()
                 : null;
     }
 

@@ -111,7 +111,7 @@ final class Regex {
             generation++;
             pending.add(start);
             while (!pending.isEmpty()) {
-                State state = pending.remove(pending.size() - 1);
+                State state = pending.removeLast();
                 if (state.visited == generation) {
                     continue;
                 }

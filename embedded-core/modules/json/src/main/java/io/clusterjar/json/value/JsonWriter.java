@@ -80,7 +80,7 @@ public final class JsonWriter {
         for (Map.Entry<String, List<JsonValue>> member : members.entrySet()) {
             name(index++, member.getKey());
             if (firstOnly) {
-                value(member.getValue().get(0));
+                value(member.getValue().getFirst());
             } else {
                 array(member.getValue());
             }

@@ -41,7 +41,7 @@ final class Grouper {
         for (Datum element : elements.isEmpty() ? List.of(Datum.NULL) : elements) {
             prefix.add(element);
             distribute(row, prefix);
-            prefix.remove(prefix.size() - 1);
+            prefix.removeLast();
         }
     }
 

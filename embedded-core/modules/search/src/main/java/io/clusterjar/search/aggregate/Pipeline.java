@@ -210,7 +210,7 @@ final class Pipeline {
     /** Ties keep their order, reversed if the last key descends. */
     private List<Row> sort(Stage input, Step.Arrange step) {
         List<Step.SortKey> keys = step.keys();
-        boolean reversesTies = !keys.isEmpty() && keys.get(keys.size() - 1).descending();
+        boolean reversesTies = !keys.isEmpty() && keys.getLast().descending();
         Smallest<RowOrder.Numbered> first =
                 new Smallest<>(step.offset() + step.count(), new RowOrder(keys, reversesTies, work));
         long number = 0;

@@ -74,7 +74,7 @@ record ShardedSpellCheck(WordCommands commands, Indexes indexes) implements Shar
             }
         }
         List<Misspelling> merged = new ArrayList<>();
-        for (Misspelling candidate : shards.get(0).misspellings()) {
+        for (Misspelling candidate : shards.getFirst().misspellings()) {
             if (votes.getOrDefault(candidate.word(), 0) == shards.size()) {
                 SortedMap<String, Double> shares = new TreeMap<>(scores.get(candidate.word()));
                 shares.replaceAll((_, count) -> count / documents);

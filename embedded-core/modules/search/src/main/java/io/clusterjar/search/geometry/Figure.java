@@ -28,7 +28,7 @@ abstract sealed class Figure<P, E extends Edge<P, E>> permits FlatFigure, Spheri
     final boolean isWithinFigure(Figure<P, E> other, StepBudget budget) {
         budget.spend(STEPS_PER_PAIR_OF_EDGES * edges.size() * other.edges.size());
         if (isPoint()) {
-            return other.sideOf(edges.get(0).from()) == (other.isPoint() ? Side.BOUNDARY : Side.INSIDE);
+            return other.sideOf(edges.getFirst().from()) == (other.isPoint() ? Side.BOUNDARY : Side.INSIDE);
         }
         return !other.isPoint()
                 && !crosses(other)

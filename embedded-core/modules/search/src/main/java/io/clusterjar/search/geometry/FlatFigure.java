@@ -57,7 +57,7 @@ final class FlatFigure extends Figure<Coordinate, Segment> implements Geometry {
                 .limit(2)
                 .toArray();
         if (levels.length < 2) {
-            return edges.get(0).from();
+            return edges.getFirst().from();
         }
         double y = (levels[0] + levels[1]) / 2;
         double[] crossings = edges.stream()
@@ -65,6 +65,6 @@ final class FlatFigure extends Figure<Coordinate, Segment> implements Geometry {
                 .mapToDouble(edge -> edge.xAt(y))
                 .sorted()
                 .toArray();
-        return crossings.length < 2 ? edges.get(0).from() : new Coordinate((crossings[0] + crossings[1]) / 2, y);
+        return crossings.length < 2 ? edges.getFirst().from() : new Coordinate((crossings[0] + crossings[1]) / 2, y);
     }
 }

@@ -152,7 +152,7 @@ final class SphericalFigure extends Figure<Direction, Arc> implements Geometry {
     @Override
     Side sideOf(Direction point) {
         if (isPoint()) {
-            return edges.get(0).holds(point) ? Side.BOUNDARY : Side.OUTSIDE;
+            return edges.getFirst().holds(point) ? Side.BOUNDARY : Side.OUTSIDE;
         }
         Direction path = point.poleTowards(reference);
         boolean isInside = holdsReference;

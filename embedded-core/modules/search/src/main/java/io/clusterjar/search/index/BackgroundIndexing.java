@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.store.Database;
 import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class BackgroundIndexing {
     private final ModuleContext context;
 
     /** The indexes take turns in this order. */
-    private final Set<Indexer> busy = new LinkedHashSet<>();
+    private final SequencedSet<Indexer> busy = new LinkedHashSet<>();
 
     private Timers.@Nullable Timer timer;
 
@@ -66,7 +67,7 @@ final class BackgroundIndexing {
         if (busy.isEmpty()) {
             return;
         }
-        Indexer indexer = busy.iterator().next();
+        Indexer indexer = busy.getFirst();
         Database db = context.database(0);
         Processor processor = context.timers().processor();
         long startNs = processor.realNs();

@@ -171,7 +171,7 @@ final class DocumentContent {
             index.memory.reserve(IndexMemory.ENTRY_BYTES + value.length());
         }
         if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
-            String first = values.get(0);
+            String first = values.getFirst();
             setSortValue(field, Datum.of(field.has(FieldOption.UNF) ? first : Terms.lowerCase(first)));
         }
         if (!field.has(FieldOption.NOINDEX)) {

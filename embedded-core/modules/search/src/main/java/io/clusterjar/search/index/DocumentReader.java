@@ -60,7 +60,7 @@ record DocumentReader(Index index) {
                 content.read(field);
             }
             if (!content.omitted.isEmpty()) {
-                DocumentContent.Omitted first = content.omitted.get(0);
+                DocumentContent.Omitted first = content.omitted.getFirst();
                 countFailure(key, first.field(), first.reason());
             }
             return content;

@@ -43,7 +43,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
             return null;
         }
         List<String> strings = new ArrayList<>();
-        boolean isScalar = selected.size() == 1 && !(selected.get(0) instanceof JsonArray);
+        boolean isScalar = selected.size() == 1 && !(selected.getFirst() instanceof JsonArray);
         if (!isScalar && field.type() == FieldType.GEOSHAPE) {
             throw new CommandError("GEOMETRY field does not support array type");
         }
@@ -67,7 +67,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
         if (selected.isEmpty()) {
             return null;
         }
-        boolean isScalar = selected.size() == 1 && !(selected.get(0) instanceof JsonArray);
+        boolean isScalar = selected.size() == 1 && !(selected.getFirst() instanceof JsonArray);
         List<JsonValue> values = flatten(selected);
         double[] numbers = new double[values.size()];
         int count = 0;
@@ -103,7 +103,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
             return null; // A name that is no path selects nothing.
         }
         List<JsonValue> selected = select(path);
-        return selected.isEmpty() ? null : toDatum(selected.get(0));
+        return selected.isEmpty() ? null : toDatum(selected.getFirst());
     }
 
     private static Datum toDatum(JsonValue value) {
@@ -130,7 +130,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
     }
 
     private static List<JsonValue> flatten(List<JsonValue> selected) {
-        if (selected.size() != 1 || !(selected.get(0) instanceof JsonArray array)) {
+        if (selected.size() != 1 || !(selected.getFirst() instanceof JsonArray array)) {
             return selected;
         }
         List<JsonValue> elements = new ArrayList<>(array.size());

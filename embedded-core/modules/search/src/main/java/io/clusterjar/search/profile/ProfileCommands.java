@@ -173,7 +173,7 @@ public final class ProfileCommands implements CommandGroup {
                 shards,
                 shard -> writer.query(new QueryProfile(
                         shard.elapsedMs(),
-                        shard.queries().get(0),
+                        shard.queries().getFirst(),
                         shard.result().rows().size(),
                         isAlone ? batch.stageCounts() : List.of(),
                         isAlone || shard.result().warnings().isEmpty()

@@ -76,12 +76,12 @@ final class ProfileWriter {
             reply.dbl(0);
         }
         // There is room for one warning, and that of a timeout must not be lost.
-        String first = query.warnings().isEmpty() ? "None" : query.warnings().get(0);
+        String first = query.warnings().isEmpty() ? "None" : query.warnings().getFirst();
         text("Warning", query.warnings().contains(Timeouts.ERROR) ? Timeouts.ERROR : first);
         reply.status("Iterators profile");
         iterator(query.iterators());
         List<Map.Entry<String, Long>> stages = new ArrayList<>(query.stages());
-        stages.add(0, Map.entry("Index", query.matches()));
+        stages.addFirst(Map.entry("Index", query.matches()));
         stages(stages);
     }
 

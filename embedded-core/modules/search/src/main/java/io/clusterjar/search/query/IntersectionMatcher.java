@@ -60,7 +60,7 @@ final class IntersectionMatcher implements Matcher {
 
     /** Raises the limit in steps, so that no range is counted much further than the best operand. */
     private Matcher mostSelective() {
-        Matcher best = operands.get(0);
+        Matcher best = operands.getFirst();
         for (long limit = FIRST_ESTIMATE_LIMIT; limit < Integer.MAX_VALUE; limit *= ESTIMATE_GROWTH) {
             long least = limit;
             for (Matcher operand : operands) {

@@ -101,10 +101,10 @@ final class MatcherFactory {
     private Matcher tag(Field field, Node alternative) {
         List<Matcher> tags = terms.tags(field, alternative);
         if (alternative.clause instanceof Clause.Pattern pattern) {
-            Matcher any = tags.size() == 1 ? tags.get(0) : new UnionMatcher(tags, 1, true, budget);
+            Matcher any = tags.size() == 1 ? tags.getFirst() : new UnionMatcher(tags, 1, true, budget);
             return summarized(pattern.form() + " - " + pattern.text(), any, tags.size());
         }
-        return tags.isEmpty() ? list(Stream.empty(), Hit.ABSENT) : term("TAG", wordsOf(alternative), tags.get(0));
+        return tags.isEmpty() ? list(Stream.empty(), Hit.ABSENT) : term("TAG", wordsOf(alternative), tags.getFirst());
     }
 
     private static String wordsOf(Node tag) {
@@ -137,7 +137,7 @@ final class MatcherFactory {
             case NOT, OPTIONAL ->
                 profiled(
                         operator.name(),
-                        new ComplementMatcher(operands.get(0), operator == Operator.OPTIONAL, weight, all(1)),
+                        new ComplementMatcher(operands.getFirst(), operator == Operator.OPTIONAL, weight, all(1)),
                         operands);
             case PHRASE -> intersection(operands, weight, 0, true);
             case AND ->
@@ -151,7 +151,7 @@ final class MatcherFactory {
 
     private Matcher intersection(List<Matcher> operands, double weight, int slop, boolean isInOrder) {
         return operands.size() == 1 && weight == 1
-                ? operands.get(0)
+                ? operands.getFirst()
                 : profiled("INTERSECT", new IntersectionMatcher(operands, weight, slop, isInOrder, budget), operands);
     }
 
@@ -160,7 +160,7 @@ final class MatcherFactory {
         List<Matcher> possible =
                 operands.stream().filter(operand -> operand.bound() > 0).toList();
         return possible.size() == 1 && weight == 1
-                ? possible.get(0)
+                ? possible.getFirst()
                 : profiled(
                         "UNION",
                         Map.of(QUERY_TYPE, queryType),

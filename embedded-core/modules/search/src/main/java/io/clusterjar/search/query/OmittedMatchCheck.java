@@ -106,7 +106,7 @@ final class OmittedMatchCheck {
         }
         return switch (operator) {
             case ALL, NONE -> indexed(node);
-            case NOT -> negation(conditionOf(node.children.get(0)));
+            case NOT -> negation(conditionOf(node.children.getFirst()));
             case OR -> union(node, Truth.FALSE);
             case OPTIONAL -> union(node, Truth.TRUE);
             case AND, PHRASE -> comparesPositions(node) ? proximity(node) : intersection(node);

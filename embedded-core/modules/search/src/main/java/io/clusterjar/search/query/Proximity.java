@@ -46,7 +46,7 @@ final class Proximity {
     }
 
     private static boolean isTagList(Hit hit) {
-        return hit instanceof Hit.Group group && group.children().get(0) instanceof Hit.Term term && term.isTag();
+        return hit instanceof Hit.Group group && group.children().getFirst() instanceof Hit.Term term && term.isTag();
     }
 
     private static int leastDistance(int[] first, int[] second) {
@@ -128,7 +128,7 @@ final class Proximity {
         }
         List<int[]> lists = hit instanceof Hit.Group group ? positionLists(group.children(), budget) : List.of();
         return lists.size() == 1
-                ? lists.get(0)
+                ? lists.getFirst()
                 : lists.stream().flatMapToInt(Arrays::stream).sorted().toArray();
     }
 }

@@ -165,7 +165,7 @@ public final class Query {
     }
 
     private Node filterOf(VectorClause knn) {
-        return knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
+        return knn.isHybrid() ? root.children.getFirst() : new Node(Operator.ALL);
     }
 
     private void addNearest(

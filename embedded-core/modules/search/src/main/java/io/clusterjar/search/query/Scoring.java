@@ -52,7 +52,7 @@ final class Scoring {
         List<Explanation> steps = new ArrayList<>(1);
         double score = score(document, hit, steps);
         if (options.scorer != Scorer.BM25STD_NORM) {
-            return steps.get(0);
+            return steps.getFirst();
         }
         return Explanation.divided(steps, score, best);
     }

@@ -22,16 +22,16 @@ final class Excerpts {
     /** Matches that are near each other. */
     private record Fragment(List<Mark> marks, long distinctTerms) {
         int start() {
-            return marks.get(0).start();
+            return marks.getFirst().start();
         }
 
         int end() {
-            return marks.get(marks.size() - 1).end();
+            return marks.getLast().end();
         }
 
         /** Returns the number of other words between the matches. */
         int gaps() {
-            return marks.get(marks.size() - 1).position() - marks.get(0).position() + 1 - marks.size();
+            return marks.getLast().position() - marks.getFirst().position() + 1 - marks.size();
         }
     }
 

@@ -159,7 +159,7 @@ public final class FieldLoader {
         if (matches.isEmpty()) {
             return null;
         }
-        JsonValue first = matches.get(0);
+        JsonValue first = matches.getFirst();
         if (!returnsAllMatches) {
             return toDatum(first);
         }

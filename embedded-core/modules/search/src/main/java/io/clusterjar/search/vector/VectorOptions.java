@@ -65,7 +65,7 @@ public record VectorOptions(
     }
 
     public boolean isCompressed() {
-        return !compression.equals(COMPRESSIONS.get(0));
+        return !compression.equals(COMPRESSIONS.getFirst());
     }
 
     /** Returns the length of one encoded vector. */
@@ -99,7 +99,7 @@ public record VectorOptions(
         Metric metric = null;
         int dimension = 0;
         long m = algorithm == Algorithm.SVS_VAMANA ? DEFAULT_GRAPH_MAX_DEGREE : DEFAULT_M;
-        String compression = COMPRESSIONS.get(0);
+        String compression = COMPRESSIONS.getFirst();
         long trainingThreshold = DEFAULT_TRAINING_THRESHOLD;
         long efConstruction = DEFAULT_EF_CONSTRUCTION;
         for (int i = 0; i < pairs.size(); i += 2) {
