@@ -96,7 +96,7 @@
             <configuration>
               <classpathScope>test</classpathScope>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>${chronicle.flags} -cp %classpath io.clusterjar.chronicle.internal.PreparedClass &quot;${project.build.outputDirectory}&quot;</commandlineArgs>
+              <commandlineArgs>${chronicle.flags} -cp %classpath io.clusterjar.chronicle.internal.PreparedClass &quot;${project.build.outputDirectory}&quot; ${maven.compiler.release}</commandlineArgs>
             </configuration>
           </execution>
         </executions>

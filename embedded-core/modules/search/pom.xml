@@ -21,7 +21,7 @@
     <checkout.directory>${project.basedir}/../../..</checkout.directory>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
-    <!-- Lucene 9 has the stems of Snowball 2.1, as Redis does. Lucene 10 has other stems and needs Java 21. -->
+    <!-- Lucene 9 has the stems of Snowball 2.1, as Redis does. Lucene 10 has other stems. -->
     <lucene.version>9.12.3</lucene.version>
   </properties>
 

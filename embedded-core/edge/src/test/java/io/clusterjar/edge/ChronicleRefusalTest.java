@@ -49,7 +49,7 @@ class ChronicleRefusalTest {
         int jdk = Runtime.version().feature();
         String reason = jdk <= 25
                 ? "cannot start: Chronicle Map requires these JVM flags"
-                : "cannot start: Chronicle storage does not work on JDK " + jdk + ", so use JDK 17 to 25 or";
+                : "cannot start: Chronicle storage does not work on JDK " + jdk + ", so use JDK 25 or";
 
         Process jvm = OtherJvm.start(System.getProperty("java.home"), List.of(), getClass(), directory.toString());
         String output = new String(jvm.getInputStream().readAllBytes(), UTF_8);

@@ -119,9 +119,7 @@ final class ChronicleMapStore implements BlobStore {
 
     private void deleteFiles() {
         try {
-            if (!Files.isDirectory(directory)) { // early builds of JDK 17 would refuse a symbolic link
-                Files.createDirectories(directory);
-            }
+            Files.createDirectories(directory);
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "values-*.map")) {
                 for (Path file : files) {
                     Files.delete(file);

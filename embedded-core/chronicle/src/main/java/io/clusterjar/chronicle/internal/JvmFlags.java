@@ -9,7 +9,7 @@ import java.util.Optional;
  * packages, and the Java compiler even if it compiles nothing.
  */
 final class JvmFlags {
-    /** The flags that Chronicle Map 2026.1 needs for a persisted map on JDK 17 to 25. */
+    /** The flags that Chronicle Map 2026.1 needs for a persisted map. */
     private static final List<Flag> REQUIRED = List.of(
             new Flag("add-opens", "java.base", "java.lang"),
             new Flag("add-opens", "java.base", "java.lang.reflect"),
@@ -19,10 +19,8 @@ final class JvmFlags {
     /** Also required if Chronicle has to compile a class. */
     private static final Flag COMPILER_FLAG = new Flag("add-exports", "jdk.compiler", "com.sun.tools.javac.file");
 
-    /** Suppresses the warning of Java 24 and later about Chronicle's use of {@code sun.misc.Unsafe}. */
+    /** Suppresses the JVM's warning about Chronicle's use of {@code sun.misc.Unsafe}. */
     private static final String ALLOW_UNSAFE = "--sun-misc-unsafe-memory-access=allow";
-
-    private static final int FIRST_WARNING_JDK = 24;
 
     private JvmFlags() {}
 
@@ -46,7 +44,7 @@ final class JvmFlags {
         if (Class.forName(Object.class.getModule(), "jdk.internal.ref.Cleaner") == null) {
             throw new IllegalStateException("Chronicle storage does not work on JDK "
                     + Runtime.version().feature()
-                    + ", so use JDK 17 to 25 or, if the data has an AOF and fits in the heap, open the same directory"
+                    + ", so use JDK 25 or, if the data has an AOF and fits in the heap, open the same directory"
                     + " without Chronicle storage and with appendonly yes");
         }
     }
@@ -81,9 +79,7 @@ final class JvmFlags {
     static String line(Module user, boolean compiles) {
         List<String> all = new ArrayList<>();
         needed(compiles).forEach(flag -> all.add(flag.text(user)));
-        if (Runtime.version().feature() >= FIRST_WARNING_JDK) {
-            all.add(ALLOW_UNSAFE);
-        }
+        all.add(ALLOW_UNSAFE);
         return String.join(" ", all);
     }
 }

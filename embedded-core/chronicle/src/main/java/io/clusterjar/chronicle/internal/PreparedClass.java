@@ -70,7 +70,7 @@ final class PreparedClass {
     /**
      * Generates and compiles the class. Called by the build.
      *
-     * @param args the class output directory of this module
+     * @param args the class output directory of this module, and the Java release to compile for
      */
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
         Class<?> state = Class.forName(PACKAGE + "." + INTERFACE);
@@ -84,7 +84,7 @@ final class PreparedClass {
         Path file = Files.writeString(directory.resolve(CLASS + ".java"), source);
         String classPath = System.getProperty("java.class.path");
         int failures = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "--release", "17", "-nowarn", "-g:none", "-cp", classPath, file.toString());
+                .run(null, null, null, "--release", args[1],  "-nowarn", "-g:none", "-cp", classPath, file.toString());
         if (failures != 0) {
             throw new IllegalStateException(file + " does not compile");
         }

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChronicleMapStoreTest {
@@ -62,6 +64,20 @@ class ChronicleMapStoreTest {
         try (Stream<Path> files = Files.list(directory)) {
             return files.count();
         }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void shouldStoreValuesWhenTheDirectoryIsASymbolicLink(@TempDir Path parent) throws IOException {
+        Path link = Files.createSymbolicLink(parent.resolve("link"), directory);
+        opener.close();
+        opener = new ChronicleBlobStores().opener(link.toString(), 1000, 1000);
+
+        BlobStore blobs = opener.create();
+        put(blobs, 100);
+
+        assertAllPresent(blobs);
+        assertThat(files()).isEqualTo(1);
     }
 
     @Test

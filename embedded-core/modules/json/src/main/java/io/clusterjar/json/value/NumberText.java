@@ -3,8 +3,8 @@ package io.clusterjar.json.value;
 import java.math.BigInteger;
 
 /**
- * Prints floating-point numbers with the fewest digits that identify them. {@link Double#toString} does not do that
- * before JDK 19, and Redis' own algorithm does not either.
+ * Prints floating-point numbers with the fewest digits that identify them. {@link Double#toString} keeps at least two
+ * digits and has no 16-bit formats, and Redis' own algorithm can print more digits than needed.
  */
 final class NumberText {
     private static final double LOG_10_OF_2 = 0.30102999566398114;
