@@ -3,6 +3,7 @@ package io.clusterjar.chronicle.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ class JvmFlagsTest {
     @TempDir
     Path directory;
 
+    @Tag("slow")
     @Test
     void shouldPrintWorkingFlagsWhenTheyAreMissing() throws IOException, InterruptedException {
         String output = JavaProcess.run(JavaProcess.of(List.of(), OffloadApp.class, directory.toString()));
@@ -29,6 +31,13 @@ class JvmFlagsTest {
         assertThat(output).startsWith("clusterjar cannot start: Chronicle Map requires these JVM flags:\n");
         assertThat(JavaProcess.run(JavaProcess.of(List.of(line.split(" ")), OffloadApp.class, directory.toString())))
                 .isEqualToIgnoringNewLines("read 1000");
+    }
+
+    @Test
+    void shouldListTheFlagsOfTheBuildWhenNothingIsCompiled() {
+        assertThat(JvmFlags.line(JvmFlags.class.getModule(), false).split(" "))
+                .endsWith("--sun-misc-unsafe-memory-access=allow")
+                .isSubsetOf(ManagementFactory.getRuntimeMXBean().getInputArguments());
     }
 
     @Test

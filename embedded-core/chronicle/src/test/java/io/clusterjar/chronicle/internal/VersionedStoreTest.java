@@ -8,6 +8,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reopens a Chronicle store with another server version. */
 class VersionedStoreTest {
@@ -32,8 +35,12 @@ class VersionedStoreTest {
                 .start();
     }
 
+    static List<Arguments> upgrades() {
+        return List.of(Arguments.of(ServerVersion.REDIS_7_4, ServerVersion.REDIS_8_8, ServerVersion.REDIS_7_4), Arguments.of(ServerVersion.REDIS_7_2, ServerVersion.VALKEY_9_1, ServerVersion.REDIS_8_8)).subList(0, Tier.select(1, 2));
+    }
+
     @ParameterizedTest
-    @CsvSource({"REDIS_7_4, REDIS_8_8, REDIS_7_4", "REDIS_7_2, VALKEY_9_1, REDIS_8_8"})
+    @MethodSource("upgrades")
     void shouldUpgradeAndThenRefuseAVersionThatLacksTheTypes(
             ServerVersion first, ServerVersion upgrade, ServerVersion other) throws IOException {
         String value = "x".repeat(500);

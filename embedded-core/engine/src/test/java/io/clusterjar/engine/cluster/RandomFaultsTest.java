@@ -6,11 +6,14 @@ import io.clusterjar.engine.cluster.SimulatedBus.FakeNode;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -20,8 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RandomFaultsTest {
     private static final int STEPS = 30;
 
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Tier.select(1, 6));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
     void shouldConvergeWhenAllFaultsAreHealed(int seed) {
         SimulatedBus bus = new SimulatedBus();
         bus.formCluster(3, 2);

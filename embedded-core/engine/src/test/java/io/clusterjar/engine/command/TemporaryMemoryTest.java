@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command;
 
+import static io.clusterjar.engine.util.Bytes.latin1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.command.generic.GenericCommands;
@@ -83,7 +84,7 @@ class TemporaryMemoryTest {
             })
     void shouldNotCopyUnrequestedHashValues(String request) {
         for (int i = 0; i < 10; i++) {
-            node.run("HSET h f" + i + " " + "x".repeat(LIMIT_BYTES / 2));
+            node.run(latin1("HSET"), latin1("h"), latin1("f" + i), new byte[LIMIT_BYTES / 2]);
         }
         byte[][] args = RespText.splitArgs(request);
         node.run(args); // loads the classes, which also allocates
@@ -106,10 +107,10 @@ class TemporaryMemoryTest {
                 "SPOP s 3000"
             })
     void shouldReserveMemoryWhileCollectingReply(String request) {
-        fill("MSET", " k%d v");
-        fill("HSET h", " f%d v");
-        fill("SADD s", " m%d");
-        fill("ZADD z", " %1$d m%1$d");
+        fill("MSET", " k# v");
+        fill("HSET h", " f# v");
+        fill("SADD s", " m#");
+        fill("ZADD z", " # m#");
         node.memoryBytes(60_000);
         assertThat(node.run(request)).startsWith("-OOM");
         assertThat(node.run("SCARD s")).isEqualTo(":" + ELEMENTS + "\\r\\n");
@@ -118,7 +119,7 @@ class TemporaryMemoryTest {
     private void fill(String command, String element) {
         StringBuilder request = new StringBuilder(command);
         for (int i = 0; i < ELEMENTS; i++) {
-            request.append(element.formatted(i));
+            request.append(element.replace("#", Integer.toString(i)));
         }
         node.run(request.toString());
     }

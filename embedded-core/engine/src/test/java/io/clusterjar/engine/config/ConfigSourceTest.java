@@ -8,6 +8,7 @@ import io.clusterjar.engine.util.TextDecoder;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -84,6 +85,7 @@ class ConfigSourceTest {
                 .withMessage("a.conf is not valid UTF-16; save the text as UTF-8");
     }
 
+    @Tag("slow")
     @Test
     void shouldRefuseAFileWhenItExceedsTheSizeLimit() {
         byte[] content = new byte[ConfigSource.MAX_BYTES + 1];

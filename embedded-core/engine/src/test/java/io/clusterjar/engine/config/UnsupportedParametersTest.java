@@ -46,7 +46,10 @@ class UnsupportedParametersTest {
         TreeSet<String> read = new TreeSet<>();
         for (Path file : Repository.coreSources()) {
             if (!EXCLUDED_FILES.contains(file.getFileName().toString())) {
-                USE.matcher(Files.readString(file)).results().forEach(use -> read.add(use.group(1)));
+                String source = Files.readString(file);
+                if (source.contains("ConfigKey.")) { // much faster than the pattern
+                    USE.matcher(source).results().forEach(use -> read.add(use.group(1)));
+                }
             }
         }
         SoftAssertions softly = new SoftAssertions();

@@ -437,12 +437,12 @@ class EngineTest {
     void shouldSpreadLargeOutputOverSeveralIterations() {
         client.call("SET k " + "x".repeat(1 << 20));
         client.raw(EngineFixture.request("GET k").repeat(40));
-        int first = client.replies().length();
+        int first = client.take().length;
         assertThat(first).isLessThan(20 << 20);
         int all = first;
         for (int turn = 0; turn < 4; turn++) {
             fixture.advance(0);
-            all += client.replies().length();
+            all += client.take().length;
         }
         assertThat(all).isGreaterThan(40 << 20);
     }

@@ -13,6 +13,7 @@ import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.DatabaseFootprint;
 import io.clusterjar.engine.store.ListValue;
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,7 +101,8 @@ class MemoryLimitsTest {
         long empty = used();
         Database db = fixture.engine().dataset().database(0);
         SplittableRandom random = new SplittableRandom(1);
-        for (int i = 0; i < 4000; i++) {
+        int rounds = Tier.select(1000, 4000);
+        for (int i = 0; i < rounds; i++) {
             String request = fill(WRITES.get(random.nextInt(WRITES.size())), random);
             client.call(request);
             long running = db.redisDataBytes();

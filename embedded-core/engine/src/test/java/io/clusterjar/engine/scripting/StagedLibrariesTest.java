@@ -11,6 +11,7 @@ import io.clusterjar.testing.Allocated;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests function libraries that are loaded alongside the current data, as with {@code repl-diskless-load swapdb}. */
@@ -54,6 +55,7 @@ class StagedLibrariesTest {
     }
 
     /** Measures allocation instead of time, because rebuilding an index allocates for every library. */
+    @Tag("slow")
     @Test
     void shouldAllocateNoMorePerChangeWhenThereAreManyLibraries() {
         for (FunctionLibraries target : List.of(libraries, libraries.emptyCopy())) {

@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ArrayPreallocatorTest {
@@ -62,6 +63,7 @@ class ArrayPreallocatorTest {
         assertThat(pending).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepKeyOrderWhenArraysArePreallocated() {
         Keyspace model = new Keyspace(1, 5, false);

@@ -3,6 +3,7 @@ package io.clusterjar.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,7 +25,8 @@ class EntryFormatTest {
         SplittableRandom random = new SplittableRandom(11);
         PackedTable table = new PackedTable(format, 3, Integer.BYTES, format.hasFlags ? Integer.BYTES : 0);
         Map<Integer, Contents> model = new HashMap<>();
-        for (int step = 0; step < 40_000; step++) {
+        int rounds = Tier.select(10_000, 40_000);
+        for (int step = 0; step < rounds; step++) {
             int number = random.nextInt(KEYS);
             int position = findAndCheck(table, number, model.get(number));
             boolean shrinking = step / 5000 % 2 == 1;

@@ -3,6 +3,7 @@ package io.clusterjar.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -34,7 +35,8 @@ class InlineCollectionsTest {
         Map<String, Map<String, String>> hashes = new HashMap<>();
         Map<String, Set<String>> sets = new HashMap<>();
         Map<String, Map<String, Double>> sortedSets = new HashMap<>();
-        for (int i = 0; i < 100_000; i++) {
+        int rounds = Tier.select(10_000, 100_000);
+        for (int i = 0; i < rounds; i++) {
             String number = "" + random.nextInt(60);
             byte[] name = bytes(random.nextInt(3) == 0 ? "" + random.nextInt(40) : "name-" + random.nextInt(40));
             String text = Bytes.text(name);

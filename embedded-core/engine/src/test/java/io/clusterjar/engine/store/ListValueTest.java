@@ -3,6 +3,7 @@ package io.clusterjar.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -160,7 +161,8 @@ class ListValueTest {
         SplittableRandom random = new SplittableRandom(seed);
         ListValue list = new ListValue(limit);
         List<String> model = new ArrayList<>();
-        for (int i = 0; i < 4000; i++) {
+        int rounds = Tier.select(1000, 4000);
+        for (int i = 0; i < rounds; i++) {
             change(random, list, model, limit);
             if (i % 20 == 0) {
                 assertThat(elements(list)).as("seed=%d step=%d", seed, i).isEqualTo(model);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,7 +157,8 @@ class ListpackTest {
         byte[] valid =
                 of("a", "12", "x".repeat(100), "y".repeat(5000), "-70000", "").bytes();
         int refused = 0;
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.select(2_000, 20_000);
+        for (int i = 0; i < rounds; i++) {
             byte[] damaged =
                     random.nextInt(4) == 0 ? Arrays.copyOf(valid, random.nextInt(valid.length)) : valid.clone();
             for (int j = 0; j < 1 + random.nextInt(3) && damaged.length > 0; j++) {
@@ -169,7 +171,7 @@ class ListpackTest {
                 refused++;
             }
         }
-        assertThat(refused).isGreaterThan(5_000);
+        assertThat(refused).isGreaterThan(rounds / 4);
         assertThatThrownBy(() -> Listpack.wrap(new byte[0])).isInstanceOf(CorruptEncodingException.class);
     }
 }

@@ -65,6 +65,7 @@ class PackedTableTest {
         };
     }
 
+    @Tag("slow")
     @Test
     void shouldAgreeWithAHashMapWhenChangedAtRandom() {
         SplittableRandom random = new SplittableRandom(5);
@@ -177,6 +178,7 @@ class PackedTableTest {
         assertThat(value(find(99_995))).isEqualTo(99_995);
     }
 
+    @Tag("slow")
     @Test
     void shouldReleaseEmptyPagesInFewSteps() {
         int entries = 100_000;
@@ -230,6 +232,7 @@ class PackedTableTest {
         assertThat(table.capacityBytes()).isLessThan(full * 3 / 4);
     }
 
+    @Tag("slow")
     @Test
     void shouldReuseFreeSpaceOfOtherSizes() {
         byte[] key = new byte[4];
@@ -272,6 +275,7 @@ class PackedTableTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldScanEveryKeyThatStaysOnceWhenTheTableGrowsAndShrinksMeanwhile() {
         for (long seed = 0; seed < 30; seed++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Grows tables of elements beyond what their narrow pages hold, with a limit of a few pages instead of 16,384. */
@@ -156,6 +159,7 @@ class PageWideningTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldWidenWhenOnlyValuesGrow() {
         SplittableRandom random = new SplittableRandom(2);
@@ -242,8 +246,12 @@ class PageWideningTest {
         }
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Tier.select(1, 3));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void shouldKeepItsContentWhenTheHeapRunsOutDuringWidening(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         FailingMemory memory = new FailingMemory();

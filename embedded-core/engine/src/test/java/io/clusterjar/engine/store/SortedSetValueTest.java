@@ -3,6 +3,7 @@ package io.clusterjar.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,7 +74,8 @@ class SortedSetValueTest {
             set.toTable();
         }
         Map<String, Double> model = new HashMap<>();
-        for (int i = 0; i < 4000; i++) {
+        int rounds = Tier.select(800, 4000);
+        for (int i = 0; i < rounds; i++) {
             change(random, set, model, members);
             assertThat(set.size()).isEqualTo(model.size());
             if (i % 50 == 0) {

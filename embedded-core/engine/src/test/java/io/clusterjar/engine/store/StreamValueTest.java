@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,10 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StreamValueTest {
@@ -88,8 +91,12 @@ class StreamValueTest {
                         "1-0 a long name of a field 1", "2-0 a long name of a field 2", "3-0 another long name 3");
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Tier.select(1, 4));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void shouldAgreeWithAMapWhenChangedAtRandom(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TreeMap<StreamId, String> model = new TreeMap<>();

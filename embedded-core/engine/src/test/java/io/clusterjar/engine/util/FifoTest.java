@@ -3,6 +3,7 @@ package io.clusterjar.engine.util;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.Tier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,8 @@ class FifoTest {
         SplittableRandom random = new SplittableRandom(42);
         Fifo<Integer> queue = new Fifo<>();
         ArrayDeque<Integer> model = new ArrayDeque<>();
-        for (int i = 0; i < 100_000; i++) {
+        int rounds = Tier.select(10_000, 100_000);
+        for (int i = 0; i < rounds; i++) {
             // Alternate between filling and draining, so that head and tail visit every index.
             int choice = random.nextInt(100);
             if (choice < (i / 1000 % 2 == 0 ? 60 : 40)) {

@@ -3,6 +3,7 @@ package io.clusterjar.engine.util;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.Tier;
 import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -146,7 +147,8 @@ class NumbersTest {
     @Test
     void shouldReadBackWhatItPrints() {
         SplittableRandom random = new SplittableRandom(7);
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.select(2_000, 20_000);
+        for (int i = 0; i < rounds; i++) {
             double value = Double.longBitsToDouble(random.nextLong());
             if (Double.isNaN(value)) {
                 continue;
@@ -192,7 +194,8 @@ class NumbersTest {
     @Test
     void shouldReadShortDecimalsToTheNearestDouble() {
         Random random = new Random(7);
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.select(2_000, 20_000);
+        for (int i = 0; i < rounds; i++) {
             StringBuilder text = new StringBuilder(random.nextBoolean() ? "-" : "");
             int digits = 1 + random.nextInt(18);
             int point = random.nextInt(2 * digits);

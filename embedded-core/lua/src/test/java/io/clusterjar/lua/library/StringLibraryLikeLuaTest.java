@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares random {@code string} calls with the reference Lua, including errors. */
 class StringLibraryLikeLuaTest {
-    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(2_000, 20_000));
+    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(2_000, 8_000, 20_000));
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
 
     private static final String[] ITEMS = {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares random {@code table} calls with the reference Lua, including the order of comparisons in a sort. */
 class TableLibraryLikeLuaTest {
-    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(1_000, 10_000));
+    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(1_000, 4_000, 10_000));
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
     private static final LuaString NIL = LuaString.of("nil");
 

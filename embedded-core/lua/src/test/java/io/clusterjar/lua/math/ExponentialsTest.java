@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares with 60-digit arithmetic. Every sampled result must be the nearest double. */
 class ExponentialsTest {
     private static final MathContext DIGITS = new MathContext(60);
-    private static final int SAMPLES = Tier.select(50, 500);
+    private static final int SAMPLES = Tier.select(20, 200, 500);
 
     private final SplittableRandom random = new SplittableRandom(1);
 

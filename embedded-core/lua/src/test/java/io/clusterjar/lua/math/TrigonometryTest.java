@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
 class TrigonometryTest {
     private static final MathContext DIGITS = new MathContext(60);
-    private static final int SAMPLES = Tier.select(200, 2_000);
+    private static final int SAMPLES = Tier.select(50, 500, 2_000);
     private static final int MAX_MISROUNDED = SAMPLES / 2_000;
 
     private static BigDecimal series(double x, int power) {

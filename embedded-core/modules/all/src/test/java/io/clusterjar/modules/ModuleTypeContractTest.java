@@ -17,7 +17,9 @@ import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.persistence.rdb.Crc64;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.modules.TypeSample.EachKeyType;
+import io.clusterjar.modules.TypeSample.EachKeyTypeOfTier;
 import io.clusterjar.modules.TypeSample.EachType;
+import io.clusterjar.modules.TypeSample.EachTypeOfTier;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import java.io.IOException;
@@ -175,7 +177,7 @@ class ModuleTypeContractTest {
         return raw.call("RESTORE", OTHER, "0", new String(payload, ISO_8859_1), "REPLACE");
     }
 
-    @EachKeyType
+    @EachKeyTypeOfTier
     void shouldNotifyWhenExpiredAndEvicted(TypeSample sample) throws IOException {
         try (EmbeddedRedis redis =
                         redis(sample).config("notify-keyspace-events", "Exe").start();
@@ -291,7 +293,7 @@ class ModuleTypeContractTest {
         }
     }
 
-    @EachType
+    @EachTypeOfTier
     void shouldRefuseDirectoryWithoutModuleAndKeepIt(TypeSample sample, @TempDir Path directory) {
         String content;
         try (EmbeddedRedis redis = redis(sample).directory(directory).start()) {
@@ -306,7 +308,7 @@ class ModuleTypeContractTest {
         }
     }
 
-    @EachType
+    @EachTypeOfTier
     void shouldStoreInChronicle(TypeSample sample, @TempDir Path directory) {
         ChronicleStorage storage =
                 ChronicleStorage.at(directory).expecting(1000, 256).onHeap(1 << 20);
@@ -332,7 +334,7 @@ class ModuleTypeContractTest {
         }
     }
 
-    @EachType
+    @EachTypeOfTier
     void shouldLoadExportAsInitialDataAndOnReset(TypeSample sample, @TempDir Path directory) {
         Path file = directory.resolve("export.rdb");
         String content;
@@ -345,7 +347,7 @@ class ModuleTypeContractTest {
                 sample, () -> EmbeddedRedis.builder().initialData(file).start().close());
     }
 
-    @EachType
+    @EachTypeOfTier
     void shouldLoadCommandsAsInitialDataAndOnReset(TypeSample sample, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("data.redis"),
@@ -417,7 +419,7 @@ class ModuleTypeContractTest {
         }
     }
 
-    @EachKeyType
+    @EachKeyTypeOfTier
     void shouldReportLostWrite(TypeSample sample) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .modules(RedisModule.JSON, sample.module())

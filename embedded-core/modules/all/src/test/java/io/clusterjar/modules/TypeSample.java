@@ -8,6 +8,7 @@ import io.clusterjar.RedisModule;
 import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.module.ServerModule;
 import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -67,6 +68,18 @@ record TypeSample(RedisModule module, ModuleType type, Commands commands) {
     @MethodSource("io.clusterjar.modules.TypeSample#ofKeys")
     @interface EachKeyType {}
 
+    /** Like {@link EachType}, but the quick tier runs one type. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("io.clusterjar.modules.TypeSample#ofTier")
+    @interface EachTypeOfTier {}
+
+    /** Like {@link EachKeyType}, but the quick tier runs one type. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("io.clusterjar.modules.TypeSample#ofKeysOfTier")
+    @interface EachKeyTypeOfTier {}
+
     private static final String LONG = "abcdefgh".repeat(8);
 
     /** Returns a sample for each type of each module, and fails if one is missing. */
@@ -88,6 +101,14 @@ record TypeSample(RedisModule module, ModuleType type, Commands commands) {
     /** Returns the samples of the types that keys have. */
     static List<TypeSample> ofKeys() {
         return all().stream().filter(sample -> !sample.type.isAuxiliary()).toList();
+    }
+
+    static List<TypeSample> ofTier() {
+        return Tier.isQuick() ? ofKeysOfTier() : all();
+    }
+
+    static List<TypeSample> ofKeysOfTier() {
+        return Tier.isQuick() ? List.of(ofKeys().getFirst()) : ofKeys();
     }
 
     static String[] words(String command, String key) {

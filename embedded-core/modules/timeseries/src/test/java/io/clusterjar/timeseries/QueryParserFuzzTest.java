@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,8 @@ class QueryParserFuzzTest {
 
     private static void assertSomeParse(Supplier<String> lines, Consumer<Args> parser) {
         int parsed = 0;
-        for (int i = 0; i < 10_000; i++) {
+        int rounds = Tier.select(2_000, 10_000);
+        for (int i = 0; i < rounds; i++) {
             String line = lines.get();
             byte[][] words =
                     List.of(line.split(" ", -1)).stream().map(Bytes::latin1).toArray(byte[][]::new);
@@ -58,6 +60,6 @@ class QueryParserFuzzTest {
                 assertThat(e.text()).as(line).startsWith("ERR ");
             }
         }
-        assertThat(parsed).isBetween(100, 9_900);
+        assertThat(parsed).isBetween(rounds / 100, rounds * 99 / 100);
     }
 }

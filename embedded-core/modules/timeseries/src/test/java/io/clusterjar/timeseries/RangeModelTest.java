@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisModule;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Seeded range queries on a series with many chunks, gaps and NaN, which the recordings do not combine. */
 class RangeModelTest {
-    private static final int QUERIES = 300;
+    private static final int QUERIES = Tier.select(60, 300);
     private static final int SPAN_MS = 2000;
 
     private final EmbeddedRedis redis =

@@ -3,6 +3,7 @@ package io.clusterjar.timeseries;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.Tier;
 import io.clusterjar.testing.replay.Replay;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,10 @@ class RecordingsTest {
         redis.close();
     }
 
+    /** The generated recordings add further cases for the commands of the others. */
     @TestFactory
     List<DynamicTest> shouldReplyAsRecorded() {
-        return Replay.tests(redis.port(), Path.of("src/test/resources/recordings"));
+        return Replay.tests(redis.port(), Path.of("src/test/resources/recordings")).stream()
+.filter(test -> !Tier.isQuick() || !test.getDisplayName().startsWith("generated-")).toList();
     }
 }

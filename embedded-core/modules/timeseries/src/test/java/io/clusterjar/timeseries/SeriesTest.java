@@ -2,6 +2,7 @@ package io.clusterjar.timeseries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ class SeriesTest {
     @Test
     void shouldReadLikeSortedMapAfterRandomWrites() {
         Random random = new Random(1);
-        for (int round = 0; round < 24; round++) {
+        int rounds = Tier.select(6, 24);
+        for (int round = 0; round < rounds; round++) {
             Series series = series(round % 2 == 0, round % 3 == 0 ? 8192 : 48 + 8 * round);
             TreeMap<Long, Double> model = new TreeMap<>();
             for (int step = 0; step < 800; step++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.store.ModuleInput;
 import io.clusterjar.engine.store.ModuleOutput;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -199,7 +200,8 @@ class SeriesTypeTest {
     void shouldRefuseMutatedFieldsOrLoadAUsableSeries() {
         Random random = new Random(1);
         int refused = 0;
-        for (int round = 0; round < 5000; round++) {
+        int rounds = Tier.select(1000, 5000);
+        for (int round = 0; round < rounds; round++) {
             Series original = series(round % 2 == 0);
             original.setRules(List.of(new Rule(new byte[1], Aggregator.TWA, new Buckets(10, 3))));
             Fields fields = save(original);
@@ -210,7 +212,7 @@ class SeriesTypeTest {
                 refused++;
             }
         }
-        assertThat(refused).isBetween(500, 4500);
+        assertThat(refused).isBetween(rounds / 10, rounds * 9 / 10);
     }
 
     private static void mutate(Random random, List<Object> values) {

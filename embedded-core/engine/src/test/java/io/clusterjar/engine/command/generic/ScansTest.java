@@ -43,6 +43,7 @@ class ScansTest {
         assertThat(seen).containsAll(names("stays", 300));
     }
 
+    @Tag("slow")
     @Test
     void shouldShowEveryKeyThatStaysWhenTheTableShrinks() {
         for (int i = 0; i < 4000; i++) {

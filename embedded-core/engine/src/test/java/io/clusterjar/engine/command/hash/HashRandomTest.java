@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the guarantees of {@code HRANDFIELD}, whose random replies cannot be compared with redis-server. */
@@ -53,6 +54,7 @@ class HashRandomTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldSampleUniformly() {
         for (String padding : new String[] {"", "x".repeat(100)}) {

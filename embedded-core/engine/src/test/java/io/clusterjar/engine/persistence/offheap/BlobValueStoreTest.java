@@ -24,6 +24,7 @@ import io.clusterjar.engine.store.SortedSetValue;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -205,7 +206,7 @@ class BlobValueStoreTest {
     @Test
     void shouldLeaveNothingBehindWhenAllKeysAreRemovedOneByOne() {
         Keyspace offloaded = offHeapKeyspace(20_000);
-        change(new Keyspace(2, 7, false), offloaded, 5000);
+        change(new Keyspace(2, 7, false), offloaded, Tier.select(1000, 5000));
 
         for (Database db : offloaded.all()) {
             while (db.size() > 0) {
@@ -310,12 +311,12 @@ class BlobValueStoreTest {
     @Test
     void shouldCountNothingWhenAllKeysOfAnImageAreRemoved() {
         Keyspace offloaded = offHeapKeyspace(20_000);
-        change(new Keyspace(2, 7, false), offloaded, 2000);
+        change(new Keyspace(2, 7, false), offloaded, Tier.select(500, 2000));
         Keyspace restored = new Keyspace(2, 7, false);
         read(image(offloaded), restored);
         assertThat(redisBytes(restored)).isPositive();
 
-        change(new Keyspace(2, 7, false), restored, 2000);
+        change(new Keyspace(2, 7, false), restored, Tier.select(500, 2000));
         for (Database db : restored.all()) {
             db.forEachWhile(entry -> db.remove(entry.key()));
         }
@@ -343,7 +344,8 @@ class BlobValueStoreTest {
         change(new Keyspace(2, 7, false), offloaded, 300);
         byte[] image = image(offloaded);
 
-        for (int i = 0; i < 2000; i++) {
+        int rounds = Tier.select(200, 2000);
+        for (int i = 0; i < rounds; i++) {
             byte[] damaged = image.clone();
             damaged[random.nextInt(image.length)] ^= (byte) (1 << random.nextInt(8));
             assertThatThrownBy(() -> read(damaged, new Keyspace(2, 7, false)))

@@ -19,6 +19,7 @@ import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,8 @@ class CheckpointFormatsTest {
         }
         assertThat(describe(restored)).isEqualTo(describe(original));
 
-        for (int seed = 2; seed <= 3; seed++) {
+        int lastSeed = Tier.select(2, 3);
+        for (int seed = 2; seed <= lastSeed; seed++) {
             for (Keyspace keys : List.of(original, restored)) {
                 change(keys, new Random(seed));
                 while (keys.db(0).compact(1000)) {}

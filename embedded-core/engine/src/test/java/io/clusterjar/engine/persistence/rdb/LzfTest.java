@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Tier;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,8 @@ class LzfTest {
     void shouldRoundTripRandomInput() {
         SplittableRandom random = new SplittableRandom(4);
         int compressed = 0;
-        for (int i = 0; i < 3000; i++) {
+        int rounds = Tier.select(600, 3000);
+        for (int i = 0; i < rounds; i++) {
             byte[] in = new byte[3 + random.nextInt(random.nextInt(10) == 0 ? 20_000 : 300)];
             int letters = 1 + random.nextInt(30);
             for (int j = 0; j < in.length; j++) {
@@ -36,7 +38,7 @@ class LzfTest {
                 assertThat(Lzf.isPlausible(size, in.length)).isTrue();
             }
         }
-        assertThat(compressed).isGreaterThan(500);
+        assertThat(compressed).isGreaterThan(rounds / 6);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.Value;
+import io.clusterjar.testing.Tier;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +34,9 @@ class RdbFieldTtlReaderTest {
             assertThat(hash.expiryMs(latin1("a"))).isEqualTo(4_000_000_000_000L);
             assertThat(hash.expiryMs(latin1("b"))).isEqualTo(-1);
         });
+        int stride = Tier.select(17, 1); // both reach 0 and 255
         for (int at = 1; at < bytes.length; at++) {
-            for (int value = 0; value < 256; value++) {
+            for (int value = 0; value < 256; value += stride) {
                 byte[] damaged = bytes.clone();
                 damaged[at] = (byte) value;
                 try {

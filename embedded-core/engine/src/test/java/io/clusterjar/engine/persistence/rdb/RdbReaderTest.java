@@ -13,6 +13,7 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -98,7 +99,8 @@ class RdbReaderTest {
     @Test
     void shouldRefuseEveryTruncatedFile() {
         byte[] file = file();
-        for (int length = 0; length < file.length; length++) {
+        int stride = Tier.select(7, 1);
+        for (int length = 0; length < file.length; length += stride) {
             byte[] cut = Arrays.copyOf(file, length);
             assertThatThrownBy(() -> load(cut)).isInstanceOf(CorruptRdbException.class);
         }

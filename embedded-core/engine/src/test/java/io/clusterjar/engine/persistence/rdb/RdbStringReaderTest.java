@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.store.StringValue;
+import io.clusterjar.testing.Tier;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -44,7 +45,8 @@ class RdbStringReaderTest {
     void shouldRefuseTheSameDamageAsTheReaderOfWholeStrings() {
         Random random = new Random(2);
         byte[] intact = encode(random, 70_000, true);
-        for (int i = 0; i < 300; i++) {
+        int rounds = Tier.select(30, 300);
+        for (int i = 0; i < rounds; i++) {
             byte[] damaged = intact.clone();
             damaged[1 + random.nextInt(i % 2 == 0 ? 12 : damaged.length - 1)] = (byte) random.nextInt();
 

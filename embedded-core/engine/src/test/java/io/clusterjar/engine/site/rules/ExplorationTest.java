@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.site.rules.ModelHistory.Fact;
 import io.clusterjar.engine.site.rules.ModelHistory.Kind;
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,7 @@ class ExplorationTest {
     private static final String PROPERTY = "clusterjar.test.bounds";
 
     @ParameterizedTest
-    @ValueSource(strings = {FAILOVER, "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab"})
+    @ValueSource(strings = "writes=1 candidacies=1 links=2 crashes=1")
     void shouldKeepTheInvariantsInEveryState(String bounds) {
         assertThat(Explorer.explore(bounds).mostConfirmingTerms()).isGreaterThan(1);
     }
@@ -30,7 +31,7 @@ class ExplorationTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(
-            strings = {
+            strings = {FAILOVER, "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab",
                 "writes=1 candidacies=1 links=2 delays=1 snapshots=1",
                 "writes=1 candidacies=1 links=1 losses=1 changes=1 targets=abd"
             })
@@ -60,8 +61,12 @@ class ExplorationTest {
         assertThat(result.mostConfirmingTerms()).isPositive();
     }
 
+    static List<InjectedBug> bugs() {
+        return Tier.select(List.of(InjectedBug.SITE_CONFIRMS_ALONE), List.of(InjectedBug.SITE_CONFIRMS_ALONE, InjectedBug.SITE_NEEDS_NO_WITNESS, InjectedBug.SITE_REPLACES_NEWER_DATA));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"SITE_CONFIRMS_ALONE", "SITE_NEEDS_NO_WITNESS", "SITE_REPLACES_NEWER_DATA"})
+    @MethodSource("bugs")
     void shouldFindAViolationWhenARuleIsBroken(InjectedBug bug) {
         assertThatThrownBy(() -> Explorer.explore(FAILOVER, bug))
                 .isInstanceOf(AssertionError.class)

@@ -3,6 +3,7 @@ package io.clusterjar.engine.site.rules;
 import static io.clusterjar.engine.site.rules.Values.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,12 +83,13 @@ class ShardElectionTest {
         assertThat(pair.get("b").node.master.isActive()).isTrue();
     }
 
-    /** Blocks each subset of the six connections. */
+    /** Blocks each subset of the six connections, or a sample of the subsets in the quick tier. */
     @ParameterizedTest
     @ValueSource(strings = "")
     void shouldSettleOnOneMasterWhenAnyTwoCopiesReachEachOther(String restarted) {
         List<String> connections = List.of("ab", "ba", "ac", "ca", "bc", "cb");
-        for (int subset = 0; subset < 64; subset++) {
+        int stride = Tier.select(7, 1);
+        for (int subset = 0; subset < 64; subset += stride) {
             FakeShard broken = new FakeShard("abc");
             for (int bit = 0; bit < 6; bit++) {
                 if ((subset & (1 << bit)) != 0) {

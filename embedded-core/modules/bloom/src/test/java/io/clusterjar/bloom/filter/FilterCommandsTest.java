@@ -10,6 +10,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.config.ModuleParameter;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -245,7 +246,8 @@ class FilterCommandsTest {
         byte[] valid = filter.header();
         Random random = new Random(1);
         int loaded = 0;
-        for (int i = 0; i < 400; i++) {
+        int rounds = Tier.select(100, 400);
+        for (int i = 0; i < rounds; i++) {
             byte[] header = Arrays.copyOf(valid, i % 20 == 0 ? random.nextInt(100) + 1 : valid.length);
             header[random.nextInt(header.length)] = (byte) (random.nextBoolean() ? 0xff : random.nextInt(4));
             String key = "k" + i;
@@ -259,7 +261,7 @@ class FilterCommandsTest {
             }
         }
 
-        assertThat(loaded).isBetween(40, 360);
+        assertThat(loaded).isBetween(rounds / 10, rounds * 9 / 10);
         assertThat(call("DEBUG RELOAD")).isEqualTo("+OK\r\n");
     }
 }

@@ -10,6 +10,7 @@ import io.clusterjar.json.value.JsonValue;
 import io.clusterjar.json.value.RandomValues;
 import io.clusterjar.testing.ByteMutator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JsonPathTest {
@@ -68,6 +69,7 @@ class JsonPathTest {
                 .hasMessageContaining("64 nested parentheses");
     }
 
+    @Tag("slow")
     @Test
     void shouldLimitTheMatches() {
         JsonValue root = json("[[null]]");

@@ -2,6 +2,7 @@ package io.clusterjar.json.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Tier;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -44,7 +45,8 @@ class NumberTextTest {
     @ParameterizedTest
     @EnumSource(names = {"F16", "BF16"})
     void shouldEncodeAndPrintSixteenBitFloatsWithoutLoss(ElementType type) {
-        for (int bits = 0; bits <= 0xffff; bits += 7) {
+        int stride = Tier.select(49, 7);
+        for (int bits = 0; bits <= 0xffff; bits += stride) {
             double value = Cbor.decodeFloat(bits, type);
             if (Double.isFinite(value)) {
                 assertThat(Cbor.encodeFloat(value, type)).isEqualTo(bits);

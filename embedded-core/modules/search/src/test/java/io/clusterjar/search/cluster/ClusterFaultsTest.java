@@ -18,6 +18,7 @@ import io.clusterjar.Resharding;
 import io.clusterjar.ServerVersion;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -215,6 +216,7 @@ class ClusterFaultsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReachShardsWithTlsAndPassword() {
         try (EmbeddedCluster cluster = Shop.builder().tls().password("secret").start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -134,7 +135,8 @@ class ExpressionTest {
     void shouldEvaluateOrRefuseRandomInput() {
         Random random = new Random(1);
         int evaluated = 0;
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.select(2_000, 20_000);
+        for (int i = 0; i < rounds; i++) {
             StringBuilder source = new StringBuilder(generate(random, 3));
             if (i % 2 == 0) {
                 source.setCharAt(
@@ -152,7 +154,7 @@ class ExpressionTest {
                 throw new AssertionError(source.toString(), crash);
             }
         }
-        assertThat(evaluated).isBetween(2_000, 18_000);
+        assertThat(evaluated).isBetween(rounds / 10, rounds * 9 / 10);
     }
 
     private static String generate(Random random, int depth) {

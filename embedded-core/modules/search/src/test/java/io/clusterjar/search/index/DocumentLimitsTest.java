@@ -26,6 +26,7 @@ class DocumentLimitsTest {
         redis.close();
     }
 
+    @Tag("slow")
     @Test
     void shouldFindDocumentWithVeryManyWordsAndTags() {
         run("FT.CREATE i SCHEMA t TEXT g TAG");

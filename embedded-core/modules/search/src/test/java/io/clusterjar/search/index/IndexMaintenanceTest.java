@@ -13,6 +13,7 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +66,8 @@ class IndexMaintenanceTest {
             run(master, CREATE);
             run(master, CREATE_JSON);
             int documents = 0;
-            for (int step = 0; step < 1500; step++) {
+            int rounds = Tier.select(450, 1500);
+        for (int step = 0; step < rounds; step++) {
                 write(master, random);
                 if (step % 10 == 0) {
                     redis.clock().advance(Duration.ofMillis(random.nextInt(100)));
@@ -75,7 +77,7 @@ class IndexMaintenanceTest {
                     }
                 }
             }
-            assertThat(documents).isGreaterThan(500);
+            assertThat(documents).isGreaterThan(rounds / 3);
         }
     }
 

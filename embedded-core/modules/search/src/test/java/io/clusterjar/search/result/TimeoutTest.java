@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replies of FT.SEARCH, FT.HYBRID and FT.PROFILE when the steps of a timeout run out. */
@@ -90,6 +91,7 @@ class TimeoutTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldCountDistancesOnlyWhenTheTimeoutIsBelowTheDefault() throws IOException {
         String vector = "v".repeat(8192);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -57,7 +58,8 @@ class SchemaTest {
                 + " b TAG SEPARATOR ; v VECTOR HNSW 8 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 M 4 s GEOSHAPE FLAT");
         Random random = new Random(1);
         int accepted = 0;
-        for (int round = 0; round < 5000; round++) {
+        int rounds = Tier.select(1000, 5000);
+        for (int round = 0; round < rounds; round++) {
             List<String> mutated = new ArrayList<>(valid.subList(0, valid.size() - random.nextInt(8)));
             mutated.remove(random.nextInt(mutated.size()));
             mutated.add(random.nextInt(mutated.size()), WORDS.get(random.nextInt(WORDS.size())));

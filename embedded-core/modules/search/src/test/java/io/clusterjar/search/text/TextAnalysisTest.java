@@ -3,6 +3,7 @@ package io.clusterjar.search.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +72,8 @@ class TextAnalysisTest {
     void shouldAnalyzeAnyBytesInEveryLanguage() {
         Random random = new Random(1);
         String alphabet = Bytes.toByteString("aeinsYy \\-\t\n\0éßıİωσяال😀云，");
-        for (int round = 0; round < 500; round++) {
+        int rounds = Tier.select(50, 500);
+        for (int round = 0; round < rounds; round++) {
             int from = random.nextInt(alphabet.length());
             String text = alphabet.substring(from) + alphabet.substring(random.nextInt(from + 1), from);
             assertThat(Tokenizer.tokenize(text, Language.CHINESE, StopWords.NONE))

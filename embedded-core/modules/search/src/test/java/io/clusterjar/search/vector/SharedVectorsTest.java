@@ -43,6 +43,7 @@ class SharedVectorsTest {
         assertFollowsWrites(builder());
     }
 
+    @Tag("slow")
     @Test
     void shouldEqualRebuiltIndexWhenSmallHashesHoldVectors() {
         assertFollowsWrites(builder().config("hash-max-listpack-value", "1000"));

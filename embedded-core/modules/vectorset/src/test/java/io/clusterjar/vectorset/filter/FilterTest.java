@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class FilterTest {
                 .hasMessageContaining("more than 100000 array items");
     }
 
+    @Tag("slow")
     @Test
     void shouldLimitTheValuesThatWaitForAnOperator() {
         String attributes = "{\"a\":\"" + "x".repeat(Filter.MAX_HELD_BYTES / 8) + "\"}";
@@ -84,7 +86,8 @@ class FilterTest {
         String[] fragments = "1 -e true nul \"x\" \"\\ \\ \" [ [ ] { } , : ,\"b\": \u00ff".split(" ", -1);
         int matched = 0;
         int refused = 0;
-        for (int i = 0; i < 30_000; i++) {
+        int rounds = Tier.select(6_000, 30_000);
+        for (int i = 0; i < rounds; i++) {
             String attributes = "{\"a\":" + text(random, fragments);
             matched += matches(".a or .b", attributes) ? 1 : 0;
             try {
