@@ -79,18 +79,21 @@ final class BinaryChunk {
     }
 
     private void constant(@Nullable Object value) {
-        if (value instanceof LuaString text) {
+switch (value) {
+case LuaString text -> {
             out.write(STRING);
             string(text);
-        } else if (value instanceof Double number) {
+}
+case Double number -> {
             out.write(NUMBER);
             littleEndian(Double.doubleToRawLongBits(number), Long.BYTES);
-        } else if (value instanceof Boolean truth) {
+}
+case Boolean truth -> {
             out.write(BOOLEAN);
             out.write(truth ? 1 : 0);
-        } else {
-            out.write(NIL);
-        }
+}
+case null, default -> out.write(NIL);
+}
     }
 
     private void string(LuaString text) {

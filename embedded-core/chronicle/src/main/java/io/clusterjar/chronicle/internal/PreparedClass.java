@@ -84,7 +84,7 @@ final class PreparedClass {
         Path file = Files.writeString(directory.resolve(CLASS + ".java"), source);
         String classPath = System.getProperty("java.class.path");
         int failures = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "--release", args[1],  "-nowarn", "-g:none", "-cp", classPath, file.toString());
+                .run(null, null, null, "--release", args[1], "-nowarn", "-g:none", "-cp", classPath, file.toString());
         if (failures != 0) {
             throw new IllegalStateException(file + " does not compile");
         }

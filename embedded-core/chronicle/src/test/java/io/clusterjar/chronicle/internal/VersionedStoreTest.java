@@ -36,7 +36,10 @@ class VersionedStoreTest {
     }
 
     static List<Arguments> upgrades() {
-        return List.of(Arguments.of(ServerVersion.REDIS_7_4, ServerVersion.REDIS_8_8, ServerVersion.REDIS_7_4), Arguments.of(ServerVersion.REDIS_7_2, ServerVersion.VALKEY_9_1, ServerVersion.REDIS_8_8)).subList(0, Tier.select(1, 2));
+        return List.of(
+                        Arguments.of(ServerVersion.REDIS_7_4, ServerVersion.REDIS_8_8, ServerVersion.REDIS_7_4),
+                        Arguments.of(ServerVersion.REDIS_7_2, ServerVersion.VALKEY_9_1, ServerVersion.REDIS_8_8))
+                .subList(0, Tier.select(1, 2));
     }
 
     @ParameterizedTest

@@ -45,9 +45,10 @@ public final class JavaReplyEncoder {
                 out.array(list.size());
                 list.forEach(element -> write(out, element));
             }
-            default -> throw new IllegalArgumentException("reply=" + value + " has the unsupported type "
-                    + value.getClass().getName()
-                    + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
+            default ->
+                throw new IllegalArgumentException("reply=" + value + " has the unsupported type "
+                        + value.getClass().getName()
+                        + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
         }
     }
 }

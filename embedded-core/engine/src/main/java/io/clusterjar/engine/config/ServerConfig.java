@@ -59,10 +59,10 @@ public final class ServerConfig {
 
     private ImportedFiles imported = ImportedFiles.NONE;
     private @Nullable InjectedBug injectedBug;
-    /** If true, unsupported parameters are accepted. */
     /** Null unless {@link #modules()} was called. */
     private @Nullable ModuleSettings modules;
 
+    /** If true, unsupported parameters are accepted. */
     private boolean lenient;
 
     private boolean protectsData;

@@ -116,7 +116,7 @@ final class LargeReplyScheduler {
     }
 
     private boolean isRetrying(Connection client) {
-        return retrying && waiting.getFirst().client == client;
+        return retrying && waiting.get(0).client == client;
     }
 
     private boolean isIterationTooLong(Connection client) {
@@ -144,7 +144,7 @@ final class LargeReplyScheduler {
                 waiting.remove();
                 return false;
             }
-            waiting.getFirst().neededBytes = neededBytes;
+            waiting.get(0).neededBytes = neededBytes;
         } else {
             if (!call.mayBlock()) {
                 return false;
@@ -191,7 +191,7 @@ final class LargeReplyScheduler {
             retrying = false;
             waiting.remove();
         }
-        while (!waiting.isEmpty() && !waiting.getFirst().client.awaitsReplyMemory()) {
+        while (!waiting.isEmpty() && !waiting.get(0).client.awaitsReplyMemory()) {
             waiting.remove();
         }
         Waiting first = waiting.peek();

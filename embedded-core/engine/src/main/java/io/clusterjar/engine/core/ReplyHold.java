@@ -64,7 +64,7 @@ final class ReplyHold {
 
     /** Returns the tick of the oldest reply that is held. */
     long sinceTick() {
-        return parts.isEmpty() ? openSinceTick : parts.getFirst().sinceTick();
+        return parts.isEmpty() ? openSinceTick : parts.get(0).sinceTick();
     }
 
     void onReply(long tick) {
@@ -79,7 +79,7 @@ final class ReplyHold {
     }
 
     void onRoundCompleted(long round) {
-        while (!parts.isEmpty() && parts.getFirst().round() <= round) {
+        while (!parts.isEmpty() && parts.get(0).round() <= round) {
             confirmedBytes = parts.remove().endBytes();
             client.markPending();
         }

@@ -2,7 +2,6 @@ package io.clusterjar.engine.recording;
 
 import io.clusterjar.engine.protocol.Args;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /** The latest writes of a node whose replies a network fault delays. Confined to the node's thread. */

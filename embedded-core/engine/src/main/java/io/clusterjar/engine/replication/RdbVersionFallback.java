@@ -3,7 +3,6 @@ package io.clusterjar.engine.replication;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /**

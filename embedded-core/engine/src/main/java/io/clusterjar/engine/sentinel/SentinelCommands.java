@@ -234,9 +234,8 @@ final class SentinelCommands implements CommandGroup {
             throw new CommandError("ERR Invalid IP address or hostname specified");
         }
         try {
-            server.stateMachine()
-                    .monitor(args.text(2), args.text(3), Math.clamp(port, -1, Integer.MAX_VALUE), (int)
-                            Math.min(quorum, Integer.MAX_VALUE));
+            server.stateMachine().monitor(args.text(2), args.text(3), Math.clamp(port, -1, Integer.MAX_VALUE), (int)
+                    Math.min(quorum, Integer.MAX_VALUE));
         } catch (InvalidInstanceException e) {
             throw new CommandError("ERR " + e.text());
         }

@@ -65,7 +65,6 @@ public final class SentinelServer implements CommandServer {
     /** Master addresses before the last reset, by name. Subscribers get {@code +switch-master} if one has changed. */
     private final Map<String, InstanceAddress> previousMasters = new HashMap<>();
 
-    /** The file as read at start-up. A rewrite preserves its encoding and line endings. */
     /** The current text of the file, one char per byte. */
     private String file;
 

@@ -201,7 +201,7 @@ public final class StreamValue extends Value {
     public StreamId firstStoredId() {
         return nodes.count() == 0
                 ? StreamId.MAX
-                : nodes.getFirst().idAt(nodes.getFirst().firstEntry());
+                : nodes.get(0).idAt(nodes.get(0).firstEntry());
     }
 
     public boolean contains(StreamId id) {
@@ -292,11 +292,11 @@ public final class StreamValue extends Value {
         long before = length;
         boolean within = true;
         while (within && nodes.count() > 0 && length > maxLength) {
-            StreamNode node = nodes.getFirst();
+            StreamNode node = nodes.get(0);
             long live = node.liveCount();
             within = limit == 0 || before - length + live <= limit;
             if (within && length - live >= maxLength) {
-                nodes.removeFirst();
+                nodes.remove(0);
                 length -= live;
             } else if (within) {
                 within = false;
@@ -318,11 +318,11 @@ public final class StreamValue extends Value {
         long before = length;
         boolean within = true;
         while (within && nodes.count() > 0) {
-            StreamNode node = nodes.getFirst();
+            StreamNode node = nodes.get(0);
             long live = node.liveCount();
             within = limit == 0 || before - length + live <= limit;
             if (within && node.lastId().isBefore(minId)) {
-                nodes.removeFirst();
+                nodes.remove(0);
                 length -= live;
             } else if (within) {
                 within = false;

@@ -29,6 +29,7 @@ final class MessagePackWriter {
         write(value, stackSlots, 0);
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each element.
     private void write(@Nullable Object value, int stackSlots, int level) {
         if (value instanceof LuaString text) {
             writeText(text.bytes());

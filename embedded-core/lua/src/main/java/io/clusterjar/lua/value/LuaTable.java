@@ -215,6 +215,7 @@ public final class LuaTable extends LuaObject {
         return Integer.remainderUnsigned(hash, keys.length - 1 | 1);
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each access.
     private int mainPosition(Object key) {
         if (key instanceof LuaString string) {
             return string.hashCode() & keys.length - 1;

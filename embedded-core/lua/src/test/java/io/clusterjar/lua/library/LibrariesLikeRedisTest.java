@@ -7,6 +7,7 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the exact results and error messages of random library calls with redis-server. */
 @BesideRedis
 class LibrariesLikeRedisTest {
-    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
+    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(1_000, 4_000, 10_000));
     private static final int CASES_PER_SCRIPT = 500;
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
 

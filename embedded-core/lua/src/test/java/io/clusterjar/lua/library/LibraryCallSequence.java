@@ -137,11 +137,10 @@ final class LibraryCallSequence {
     }
 
     private String format(@Nullable Object value) {
-        if (value instanceof Double number) {
-            return hexadecimal(Double.doubleToRawLongBits(number));
-        } else if (value instanceof LuaString text) {
-            return text.length() + ":" + text;
-        } else if (value instanceof LuaTable table) {
+return switch (value) {
+case Double number -> hexadecimal(Double.doubleToRawLongBits(number));
+case LuaString text -> text.length() + ":" + text;
+case LuaTable table -> {
             List<String> parts = new ArrayList<>();
             boolean unordered = false;
             for (Object key = table.next(null); key != null; key = table.next(key)) {
@@ -151,13 +150,13 @@ final class LibraryCallSequence {
             if (unordered) {
                 Collections.sort(parts); // the order of table keys depends on their addresses
             }
-            return "{" + String.join(" ", parts) + "}";
-        }
-        return value == null
-                ? "nil"
-                : value instanceof LuaFunction
-                        ? "function"
-                        : value instanceof LuaPointer ? "userdata" : value.toString();
+            yield "{" + String.join(" ", parts) + "}";
+}
+case LuaFunction _ -> "function";
+case LuaPointer _ -> "userdata";
+case null -> "nil";
+default -> value.toString();
+};
     }
 
     private static String hexadecimal(long bits) {
@@ -166,7 +165,8 @@ final class LibraryCallSequence {
     }
 
     private void write(@Nullable Object value) {
-        if (value instanceof Double number) {
+switch (value) {
+case Double number -> {
             byte[] bytes = new byte[Double.BYTES];
             long bits = Double.doubleToRawLongBits(number);
             for (int i = 0; i < bytes.length; i++) {
@@ -174,9 +174,9 @@ final class LibraryCallSequence {
             }
             source.append("D");
             write(bytes);
-        } else if (value instanceof LuaString text) {
-            write(text.bytes());
-        } else if (value instanceof LuaTable table) {
+}
+case LuaString text -> write(text.bytes());
+case LuaTable table -> {
             source.append("T(");
             String separator = "";
             for (Object key = table.next(null); key != null; key = table.next(key)) {
@@ -187,13 +187,15 @@ final class LibraryCallSequence {
                 separator = ",";
             }
             source.append(')');
-        } else {
+}
+case null, default -> {
             source.append(value instanceof LuaFunction ? "F" : value instanceof LuaPointer ? "cjson.null" : value);
             if (value == null) {
                 source.setLength(source.length() - "null".length());
                 source.append("nil");
             }
-        }
+}
+}
     }
 
     private void write(byte[] text) {

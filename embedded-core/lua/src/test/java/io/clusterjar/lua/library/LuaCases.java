@@ -81,34 +81,38 @@ final class LuaCases {
     }
 
     private static String source(@Nullable Object value) {
-        if (value instanceof Literal literal) {
-            return literal.source();
-        } else if (value instanceof LuaString text) {
+return switch (value) {
+case Literal literal -> literal.source();
+case LuaString text -> {
             StringBuilder source = new StringBuilder("\"");
             for (int i = 0; i < text.length(); i++) {
                 int c = text.byteAt(i);
                 source.append('\\').append(c / 100).append(c / 10 % 10).append(c % 10);
             }
-            return source.append('"').toString();
-        } else if (value instanceof LuaTable table) {
+            yield source.append('"').toString();
+}
+case LuaTable table -> {
             StringBuilder source = new StringBuilder("{");
             for (int i = 1; i <= table.length(); i++) {
                 source.append(source(table.get(i))).append(',');
             }
-            return source.append('}').toString();
-        } else if (value instanceof Double number) {
+            yield source.append('}').toString();
+}
+case Double number -> {
             if (number.isNaN()) {
-                return Double.doubleToRawLongBits(number) < 0 ? "(0/0)" : "(-(0/0))";
+                yield Double.doubleToRawLongBits(number) < 0 ? "(0/0)" : "(-(0/0))";
             } else if (number.isInfinite()) {
-                return number < 0 ? "(-1/0)" : "(1/0)";
+                yield number < 0 ? "(-1/0)" : "(1/0)";
             }
-            return number == 0 && 1 / number < 0 ? "(-1/(1/0))" : "(" + Double.toString(number) + ")";
-        }
-        return String.valueOf(value).replace("null", "nil");
+            yield number == 0 && 1 / number < 0 ? "(-1/(1/0))" : "(" + Double.toString(number) + ")";
+}
+case null, default -> String.valueOf(value).replace("null", "nil");
+};
     }
 
     private static String format(@Nullable Object value) {
-        if (value instanceof LuaString text) {
+return switch (value) {
+case LuaString text -> {
             StringBuilder formatted = new StringBuilder("\"");
             for (int i = 0; i < text.length(); i++) {
                 int c = text.byteAt(i);
@@ -118,21 +122,24 @@ final class LuaCases {
                     formatted.append((char) c);
                 }
             }
-            return formatted.append('"').toString();
-        } else if (value instanceof LuaTable table) {
+            yield formatted.append('"').toString();
+}
+case LuaTable table -> {
             StringBuilder formatted = new StringBuilder("{");
             for (int i = 1; i <= table.length(); i++) {
                 formatted.append(i == 1 ? "" : " ").append(format(table.get(i)));
             }
-            return formatted.append('}').toString();
-        } else if (value instanceof Double number) {
+            yield formatted.append('}').toString();
+}
+case Double number -> {
             if (number.isNaN() || number.isInfinite()) {
-                return LuaNumbers.text(number).toString();
+                yield LuaNumbers.text(number).toString();
             }
             byte[] out = new byte[PrintfNumbers.MAX_LENGTH];
             int end = PrintfNumbers.general(number, 17, false, out, 0);
-            return (Double.doubleToRawLongBits(number) < 0 ? "-" : "") + LuaString.copyOf(out, 0, end);
-        }
-        return String.valueOf(value).replace("null", "nil");
+            yield (Double.doubleToRawLongBits(number) < 0 ? "-" : "") + LuaString.copyOf(out, 0, end);
+}
+case null, default -> String.valueOf(value).replace("null", "nil");
+};
     }
 }

@@ -99,7 +99,8 @@ final class SortCommand {
             case ListValue list -> list.size();
             case SetValue set -> set.size();
             case SortedSetValue zset -> zset.size();
-            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ -> throw CommandError.wrongType();
+            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ ->
+                throw CommandError.wrongType();
         };
     }
 
@@ -110,19 +111,25 @@ final class SortCommand {
             return elements;
         }
         switch (value) {
-            case ListValue list -> list.forRange(reverse ? list.size() - 1 - from : from, to - from, reverse, elements::add);
-            case SortedSetValue zset -> zset.forRange(
-                    reverse ? zset.size() - 1 - from : from, to - from, reverse, (member, _) -> elements.add(member));
+            case ListValue list ->
+                list.forRange(reverse ? list.size() - 1 - from : from, to - from, reverse, elements::add);
+            case SortedSetValue zset ->
+                zset.forRange(
+                        reverse ? zset.size() - 1 - from : from,
+                        to - from,
+                        reverse,
+                        (member, _) -> elements.add(member));
             case SetValue set -> {
-            int[] index = {0};
-            set.forEachWhile(member -> {
-                if (index[0] >= from) {
-                    elements.add(member);
-                }
-                return ++index[0] < to;
-            });
+                int[] index = {0};
+                set.forEachWhile(member -> {
+                    if (index[0] >= from) {
+                        elements.add(member);
+                    }
+                    return ++index[0] < to;
+                });
             }
-            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ -> throw CommandError.wrongType();
+            case StringValue _, HashValue _, StreamValue _, ArrayValue _, ModuleValue _ ->
+                throw CommandError.wrongType();
         }
         return elements;
     }

@@ -134,12 +134,12 @@ public final class SentinelSkipping {
         void apply(MonitoredInstance instance) {
             instance.subjectivelyDownSinceMs = aged(instance.subjectivelyDownSinceMs, skippedMs);
             switch (instance) {
- case MonitoredServer server -> {
-  server.reportedRoleSinceMs = aged(server.reportedRoleSinceMs, skippedMs);
-  server.reportedMasterSinceMs = aged(server.reportedMasterSinceMs, skippedMs);
- }
- case KnownSentinel sentinel -> sentinel.lastHelloMs = agedIfStale(sentinel.lastHelloMs);
- }
+                case MonitoredServer server -> {
+                    server.reportedRoleSinceMs = aged(server.reportedRoleSinceMs, skippedMs);
+                    server.reportedMasterSinceMs = aged(server.reportedMasterSinceMs, skippedMs);
+                }
+                case KnownSentinel sentinel -> sentinel.lastHelloMs = agedIfStale(sentinel.lastHelloMs);
+            }
             if (paused || instance.subjectivelyDown) {
                 applyToUnresponsive(instance);
             }

@@ -97,7 +97,7 @@ final class Rounds {
     /** Returns true if a further round is now complete. */
     boolean advance() {
         long before = completed;
-        while (isRunning() && isComplete(running.getFirst())) {
+        while (isRunning() && isComplete(running.get(0))) {
             Round round = running.remove();
             completed = round.number();
             confirmedBytes = round.writtenBytes();

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,7 +30,9 @@ class ExplorationTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(
-            strings = {FAILOVER, "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab",
+            strings = {
+                FAILOVER,
+                "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab",
                 "writes=1 candidacies=1 links=2 delays=1 snapshots=1",
                 "writes=1 candidacies=1 links=1 losses=1 changes=1 targets=abd"
             })
@@ -62,7 +63,12 @@ class ExplorationTest {
     }
 
     static List<InjectedBug> bugs() {
-        return Tier.select(List.of(InjectedBug.SITE_CONFIRMS_ALONE), List.of(InjectedBug.SITE_CONFIRMS_ALONE, InjectedBug.SITE_NEEDS_NO_WITNESS, InjectedBug.SITE_REPLACES_NEWER_DATA));
+        return Tier.select(
+                List.of(InjectedBug.SITE_CONFIRMS_ALONE),
+                List.of(
+                        InjectedBug.SITE_CONFIRMS_ALONE,
+                        InjectedBug.SITE_NEEDS_NO_WITNESS,
+                        InjectedBug.SITE_REPLACES_NEWER_DATA));
     }
 
     @ParameterizedTest
