@@ -1,6 +1,7 @@
 package io.clusterjar.lua;
 
 import io.clusterjar.testing.OptionalProgram;
+import io.clusterjar.testing.Tier;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,6 +14,6 @@ class LuaLikeReferenceTest {
         OptionalProgram.LUA.require(); // the reference runs on another thread, which cannot skip the test
         ProgramComparison comparison =
                 new ProgramComparison(new ReferenceLua(), LuaProgram.runner(ReferenceLua.CALLERS));
-        new ProgramFuzzer(comparison, false).run(2_000);
+        new ProgramFuzzer(comparison, false).run(Tier.select(300, 1_000, 2_000));
     }
 }

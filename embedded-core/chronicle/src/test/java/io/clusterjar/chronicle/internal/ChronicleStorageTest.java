@@ -8,6 +8,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.LocalClient;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Covers restarts, crashes and resets of nodes whose values are mostly in Chronicle Map. */
 @Tag("slow")
 class ChronicleStorageTest {
-    private static final int ENTRIES = 1500;
+    /** Even the smaller number writes more than the 4 MB that start an AOF rewrite. */
+    private static final int ENTRIES = Tier.isLong() ? 1500 : 800;
 
     @TempDir
     Path directory;

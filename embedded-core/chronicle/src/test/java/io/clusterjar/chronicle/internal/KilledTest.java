@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
+import io.clusterjar.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("slow")
 class KilledTest {
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 10);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", Tier.isLong() ? 10 : 4);
     /** The workload starts again above this size, so that later rounds are no slower. */
     private static final int MAX_ENTRIES = 5000;
     /** The maximum delay before the kill in each phase: about the duration of that phase. */

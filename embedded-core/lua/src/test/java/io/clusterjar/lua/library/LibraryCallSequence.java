@@ -188,13 +188,10 @@ case LuaTable table -> {
             }
             source.append(')');
 }
-case null, default -> {
-            source.append(value instanceof LuaFunction ? "F" : value instanceof LuaPointer ? "cjson.null" : value);
-            if (value == null) {
-                source.setLength(source.length() - "null".length());
-                source.append("nil");
-            }
-}
+case LuaFunction _ -> source.append("F");
+case LuaPointer _ -> source.append("cjson.null");
+case null -> source.append("nil");
+default -> source.append(value);
 }
     }
 

@@ -35,7 +35,8 @@ class RecordingsTest {
     @TestFactory
     List<DynamicTest> shouldReplyAsRecorded() {
         return Replay.tests(redis.port(), Path.of("src/test/resources/recordings")).stream()
-.filter(test -> !Tier.isQuick() || !test.getDisplayName().startsWith("generated-")).toList();
+                .filter(test -> !Tier.isQuick() || !test.getDisplayName().startsWith("generated-"))
+                .toList();
     }
 
     /** The recording relaxes the comparison of replies that depend on the order of evictions and compaction. */

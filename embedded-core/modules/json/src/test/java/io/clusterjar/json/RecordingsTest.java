@@ -30,6 +30,7 @@ class RecordingsTest {
     @TestFactory
     List<DynamicTest> shouldReplyAsRecorded() {
         return Replay.tests(redis.port(), Path.of("src/test/resources/recordings")).stream()
-.filter(test -> !Tier.isQuick() || !test.getDisplayName().startsWith("generated-")).toList();
+                .filter(test -> !Tier.isQuick() || !test.getDisplayName().startsWith("generated-"))
+                .toList();
     }
 }

@@ -25,7 +25,7 @@ record Settings(
     }
 
     static long nearestChunkSize(long bytes) {
-        return Math.clamp(bytes, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES) / Long.BYTES * Long.BYTES;
+        return (long) Math.clamp(bytes, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES) / Long.BYTES * Long.BYTES;
     }
 
     String encoding() {

@@ -87,7 +87,7 @@ class ApproximateSearchTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({"Q8, 1, 100", "NOQUANT, 30, 100", "BIN, 30, 100", "Q8, 8, 0"})
+    @CsvSource({"BIN, 30, 100", "Q8, 8, 0"})
     void shouldFindTheNearestWhenElementsAreAddedUpdatedAndRemoved(String quantization, int clusters, int spread) {
         this.clusters = clusters;
         this.spread = spread;
@@ -100,6 +100,13 @@ class ApproximateSearchTest {
 
         IntStream.range(0, ELEMENTS).filter(i -> i % 5 != 0).forEach(i -> run("VREM k e" + i));
         assertThat(recall("EF 30")).as("after removals").isGreaterThan(0.97);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"Q8, 1, 100", "NOQUANT, 30, 100"})
+    void shouldFindTheNearestInFurtherSets(String quantization, int clusters, int spread) {
+        shouldFindTheNearestWhenElementsAreAddedUpdatedAndRemoved(quantization, clusters, spread);
     }
 
     @Test

@@ -12,6 +12,7 @@ public final class CborWriter {
         return writer.out.toBytes();
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each node.
     private void value(JsonValue value) {
         if (value instanceof JsonString string) {
             head(Cbor.TEXT, string.length());

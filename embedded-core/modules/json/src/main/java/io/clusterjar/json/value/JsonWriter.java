@@ -42,6 +42,7 @@ public final class JsonWriter {
         return out.toBytes();
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each node.
     public JsonWriter value(JsonValue value) {
         if (value instanceof JsonString string) {
             string(string.buffer, string.length());

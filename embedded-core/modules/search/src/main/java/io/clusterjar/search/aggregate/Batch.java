@@ -144,6 +144,7 @@ public final class Batch {
         }
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each value.
     private static void writeValue(Reply reply, Datum value) {
         if (value instanceof Datum.Null) {
             reply.nullBulk();

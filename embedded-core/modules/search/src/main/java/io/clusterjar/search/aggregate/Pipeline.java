@@ -141,7 +141,8 @@ final class Pipeline {
                 yield counted("Filter", countsAll ? deferred(() -> drain(accepted)) : accepted);
             }
             case Step.Group group -> counted("Grouper", deferred(() -> group(input, group)));
-            case Step.Arrange arrange -> counted(arrange.sorted() ? "Sorter" : "Pager/Limiter", arranged(input, arrange));
+            case Step.Arrange arrange ->
+                counted(arrange.sorted() ? "Sorter" : "Pager/Limiter", arranged(input, arrange));
         };
     }
 

@@ -22,11 +22,11 @@ record RowOrder(List<Step.SortKey> keys, boolean reversesTies, Work work) implem
             work.read(a == null ? Datum.NULL : a);
             int order = a == null || b == null
                     ? Boolean.compare(a == null, b == null)
-                    : (key.descending() ? -1 : 1) * DatumOrder.compare(a, b);
+                    : key.descending() ? DatumOrder.compare(b, a) : DatumOrder.compare(a, b);
             if (order != 0) {
                 return order;
             }
         }
-        return (reversesTies ? -1 : 1) * Long.compare(left.number(), right.number());
+        return reversesTies ? Long.compare(right.number(), left.number()) : Long.compare(left.number(), right.number());
     }
 }

@@ -95,7 +95,8 @@ final class ShardStep {
     private long rowsToRead() {
         for (Step step : request.steps()) {
             switch (step) {
-                case Step.Arrange page when !page.sorted() && page.count() > 0 -> {
+                case Step.Arrange page
+                when !page.sorted() && page.count() > 0 -> {
                     return page.offset() + page.count();
                 }
                 case Step.Arrange _, Step.Filter _, Step.Group _ -> {

@@ -73,6 +73,7 @@ final class StepWriter {
         });
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each value.
     void datum(@Nullable Datum datum) {
         if (datum instanceof Datum.Num number) {
             integer(NUMBER);

@@ -3,6 +3,12 @@ package io.clusterjar.search.expression;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.json.value.JsonBoolean;
+import io.clusterjar.json.value.JsonNull;
+import io.clusterjar.json.value.JsonNumber;
+import io.clusterjar.json.value.JsonString;
+import io.clusterjar.json.value.JsonValue;
+import io.clusterjar.json.value.JsonWriter;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +34,19 @@ public sealed interface Datum {
     /** Returns the number 1 or 0. */
     static Datum of(boolean value) {
         return new Num(value ? 1 : 0);
+    }
+
+    /** Converts a JSON value. An array or an object becomes its JSON text. */
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each document.
+    static Datum ofJson(JsonValue value) {
+        if (value instanceof JsonString string) {
+            return of(string.byteString());
+        } else if (value instanceof JsonNumber number) {
+            return of(number.doubleValue());
+        } else if (value instanceof JsonBoolean flag) {
+            return of(flag.value());
+        }
+        return value == JsonNull.NULL ? NULL : of(Bytes.text(JsonWriter.toBytes(value)));
     }
 
     /** Formats a number as an integer if it is one, and otherwise with 12 significant digits. */

@@ -8,6 +8,7 @@ public final class DatumOrder {
     private DatumOrder() {}
 
     /** Compares two values. Both zeros are equal, and NaN is the largest number. */
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each comparison.
     public static int compare(Datum left, Datum right) {
         Datum a = left.plain();
         Datum b = right.plain();
@@ -40,6 +41,7 @@ public final class DatumOrder {
                 .toList();
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each comparison.
     private static int rank(Datum value) {
         if (value instanceof Datum.Null) {
             return 0;

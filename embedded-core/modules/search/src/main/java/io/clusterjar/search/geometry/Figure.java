@@ -57,7 +57,7 @@ abstract sealed class Figure<P, E extends Edge<P, E>> permits FlatFigure, Spheri
         for (E edge : edges) {
             // An edge can change sides only at the other figure's corners, so one point between them decides.
             List<P> stops = new ArrayList<>(List.of(edge.from(), edge.to()));
-            other.edges.stream().map(E::from).filter(edge::holds).forEach(stops::add);
+            other.edges.stream().map(Edge::from).filter(edge::holds).forEach(stops::add);
             stops.sort(edge::compare);
             budget.spend((long) stops.size() * other.edges.size());
             for (int i = 1; i < stops.size(); i++) {

@@ -6,7 +6,6 @@ import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.store.Database;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

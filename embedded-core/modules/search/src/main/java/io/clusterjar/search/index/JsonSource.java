@@ -103,18 +103,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
             return null; // A name that is no path selects nothing.
         }
         List<JsonValue> selected = select(path);
-        return selected.isEmpty() ? null : toDatum(selected.getFirst());
-    }
-
-    private static Datum toDatum(JsonValue value) {
-        if (value instanceof JsonString string) {
-            return Datum.of(string.byteString());
-        } else if (value instanceof JsonNumber number) {
-            return Datum.of(number.doubleValue());
-        } else if (value instanceof JsonBoolean flag) {
-            return Datum.of(flag.value());
-        }
-        return value instanceof JsonNull ? Datum.NULL : Datum.of(Bytes.text(JsonWriter.toBytes(value)));
+        return selected.isEmpty() ? null : Datum.ofJson(selected.getFirst());
     }
 
     private List<JsonValue> select(Field field) {

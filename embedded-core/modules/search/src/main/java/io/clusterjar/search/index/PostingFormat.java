@@ -114,9 +114,7 @@ final class PostingFormat {
     }
 
     static int varintBytes(long value) {
-        return (value & -MORE) == 0
-                ? 1
-                : Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value), BITS_PER_BYTE);
+        return (value & -MORE) == 0 ? 1 : Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value), BITS_PER_BYTE);
     }
 
     /** Returns the offset after the number. */

@@ -131,8 +131,10 @@ final class LanguageCheck {
                 boolean isOpen = form == Pattern.Form.WILDCARD && text.chars().allMatch(c -> c == '?' || c == '*');
                 yield isOpen || !Scripts.hanCharacters(text).isEmpty();
             }
-            case Clause.Fuzzy(String text, int maxEdits) -> text.length() <= maxEdits || !Scripts.hanCharacters(text).isEmpty();
-            case Clause.Operator operator -> operator == Clause.Operator.AND && (node.slop == Node.NO_SLOP ? options.slop : node.slop) > 0;
+            case Clause.Fuzzy(String text, int maxEdits) ->
+                text.length() <= maxEdits || !Scripts.hanCharacters(text).isEmpty();
+            case Clause.Operator operator ->
+                operator == Clause.Operator.AND && (node.slop == Node.NO_SLOP ? options.slop : node.slop) > 0;
             case Clause.Term _, Clause.OnField _, Clause.Keys _, VectorDraft _ -> false;
         };
     }

@@ -64,7 +64,8 @@ final class MatcherFactory {
         return switch (node.clause) {
             case Operator operator -> operator(operator, node, weight);
             case Clause.Term term -> term("TEXT", term.text(), terms.word(term.text(), node.fields, weight));
-            case Clause.Pattern pattern -> expansion(pattern.form() + " - " + pattern.text(), terms.words(pattern, node.fields), weight);
+            case Clause.Pattern pattern ->
+                expansion(pattern.form() + " - " + pattern.text(), terms.words(pattern, node.fields), weight);
             case Clause.Fuzzy fuzzy -> expansion("FUZZY - " + fuzzy.text(), terms.words(fuzzy, node.fields), weight);
             case Clause.Tags(Field field) -> {
                 List<Matcher> alternatives = new ArrayList<>();
@@ -76,8 +77,10 @@ final class MatcherFactory {
             case Clause.Range range -> leaf("NUMERIC", range(source(range), hit));
             case Clause.Radius radius -> leaf("GEO", range(source(radius), hit));
             case Clause.Geometry shape -> leaf("ID-LIST", shapes(shape, hit));
-            case Clause.Missing(Field field) -> leaf("MISSING", new PostingsMatcher<>(index.missing(field), _ -> hit, budget));
-            case Clause.Keys(List<String> keys) -> leaf("ID-LIST", list(keys.stream().map(index::document).filter(Objects::nonNull), hit));
+            case Clause.Missing(Field field) ->
+                leaf("MISSING", new PostingsMatcher<>(index.missing(field), _ -> hit, budget));
+            case Clause.Keys(List<String> keys) ->
+                leaf("ID-LIST", list(keys.stream().map(index::document).filter(Objects::nonNull), hit));
             case VectorDraft draft -> leaf("METRIC - VECTOR DISTANCE", vectorRange(draft.finish(node), weight));
         };
     }

@@ -83,27 +83,33 @@ final class TreePrinter {
             case Operator.OPTIONAL -> "OPTIONAL{";
             case Operator.ALL -> "<WILDCARD>";
             case Operator.NONE -> "<empty>";
-            case Clause.Term(String text, boolean isExpansion) -> (text.isEmpty() ? "\"\"" : text) + (isExpansion ? "(expanded)" : "");
-            case Clause.Pattern(Clause.Pattern.Form form, String text) -> switch (form) {
-                case PREFIX -> "PREFIX{" + text + "*}";
-                case SUFFIX -> "SUFFIX{*" + text + "}";
-                case INFIX -> "INFIX{*" + text + "*}";
-                case WILDCARD -> "WILDCARD{" + text + "}";
-            };
+            case Clause.Term(String text, boolean isExpansion) ->
+                (text.isEmpty() ? "\"\"" : text) + (isExpansion ? "(expanded)" : "");
+            case Clause.Pattern(Clause.Pattern.Form form, String text) ->
+                switch (form) {
+                    case PREFIX -> "PREFIX{" + text + "*}";
+                    case SUFFIX -> "SUFFIX{*" + text + "}";
+                    case INFIX -> "INFIX{*" + text + "*}";
+                    case WILDCARD -> "WILDCARD{" + text + "}";
+                };
             case Clause.Fuzzy fuzzy -> "FUZZY{" + fuzzy.text() + "}";
             case Clause.Tags(Field field) -> "TAG:@" + field.name() + " {";
-            case Clause.Range(Field field, Clause.Bound min, Clause.Bound max) -> "NUMERIC {" + fixed(min.value()) + less(min) + "@" + field.name() + less(max) + fixed(max.value()) + "}";
-            case Clause.Radius(Field field, Circle circle) -> "GEO " + field.name() + ":{" + fixed(circle.longitude()) + "," + fixed(circle.latitude())
-                    + " --> " + fixed(circle.radius()) + " "
-                    + circle.unit().name().toLowerCase(Locale.ROOT) + "}";
+            case Clause.Range(Field field, Clause.Bound min, Clause.Bound max) ->
+                "NUMERIC {" + fixed(min.value()) + less(min) + "@" + field.name() + less(max) + fixed(max.value())
+                        + "}";
+            case Clause.Radius(Field field, Circle circle) ->
+                "GEO " + field.name() + ":{" + fixed(circle.longitude()) + "," + fixed(circle.latitude())
+                        + " --> " + fixed(circle.radius()) + " "
+                        + circle.unit().name().toLowerCase(Locale.ROOT) + "}";
             case Clause.Geometry geometry -> "GEOSHAPE{" + geometry.relation() + " " + geometry.wellKnownText() + "}";
             case Clause.Missing(Field field) -> "ISMISSING{" + field.name() + "}";
-            case Clause.Keys keys -> keys.keys().stream()
-                    .map(index::document)
-                    .filter(Objects::nonNull)
-                    .map(Document::id)
-                    .map(id -> id + ",")
-                    .collect(Collectors.joining("", "IDS {", "}"));
+            case Clause.Keys keys ->
+                keys.keys().stream()
+                        .map(index::document)
+                        .filter(Objects::nonNull)
+                        .map(Document::id)
+                        .map(id -> id + ",")
+                        .collect(Collectors.joining("", "IDS {", "}"));
             case VectorDraft _ -> "VECTOR {";
         };
     }

@@ -161,7 +161,7 @@ public final class FieldLoader {
         }
         JsonValue first = matches.getFirst();
         if (!returnsAllMatches) {
-            return toDatum(first);
+            return Datum.ofJson(first);
         }
         if (first instanceof JsonArray array) {
             if (array.size() == 0) {
@@ -169,18 +169,7 @@ public final class FieldLoader {
             }
             first = array.get(0);
         }
-        return new Datum.Matches(toDatum(first), Bytes.text(JsonWriter.toBytes(matches)));
-    }
-
-    private static Datum toDatum(JsonValue value) {
-        if (value instanceof JsonString string) {
-            return Datum.of(string.byteString());
-        } else if (value instanceof JsonNumber number) {
-            return Datum.of(number.doubleValue());
-        } else if (value instanceof JsonBoolean flag) {
-            return Datum.of(flag.value());
-        }
-        return value == JsonNull.NULL ? Datum.NULL : Datum.of(Bytes.text(JsonWriter.toBytes(value)));
+        return new Datum.Matches(Datum.ofJson(first), Bytes.text(JsonWriter.toBytes(matches)));
     }
 
     /** Stops the command before the loaded values exhaust the heap. */

@@ -67,7 +67,7 @@ class IndexMaintenanceTest {
             run(master, CREATE_JSON);
             int documents = 0;
             int rounds = Tier.select(450, 1500);
-        for (int step = 0; step < rounds; step++) {
+            for (int step = 0; step < rounds; step++) {
                 write(master, random);
                 if (step % 10 == 0) {
                     redis.clock().advance(Duration.ofMillis(random.nextInt(100)));
