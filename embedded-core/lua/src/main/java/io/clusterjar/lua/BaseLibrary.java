@@ -360,11 +360,11 @@ final class BaseLibrary implements LazyFunction.Library {
     private static LuaString readPiece(LuaCall call, LuaFunction reader) {
         @Nullable Object[] results = call.invoke(reader);
         Object piece = results.length == 0 ? LuaString.EMPTY : results[0];
-return switch (piece) {
-case LuaString text -> text;
-case Double number -> LuaNumbers.text(number);
-case null -> LuaString.EMPTY;
-default -> throw call.error("reader function must return a string");
-};
+        return switch (piece) {
+            case LuaString text -> text;
+            case Double number -> LuaNumbers.text(number);
+            case null -> LuaString.EMPTY;
+            default -> throw call.error("reader function must return a string");
+        };
     }
 }

@@ -79,21 +79,21 @@ final class BinaryChunk {
     }
 
     private void constant(@Nullable Object value) {
-switch (value) {
-case LuaString text -> {
-            out.write(STRING);
-            string(text);
-}
-case Double number -> {
-            out.write(NUMBER);
-            littleEndian(Double.doubleToRawLongBits(number), Long.BYTES);
-}
-case Boolean truth -> {
-            out.write(BOOLEAN);
-            out.write(truth ? 1 : 0);
-}
-case null, default -> out.write(NIL);
-}
+        switch (value) {
+            case LuaString text -> {
+                out.write(STRING);
+                string(text);
+            }
+            case Double number -> {
+                out.write(NUMBER);
+                littleEndian(Double.doubleToRawLongBits(number), Long.BYTES);
+            }
+            case Boolean truth -> {
+                out.write(BOOLEAN);
+                out.write(truth ? 1 : 0);
+            }
+            case null, default -> out.write(NIL);
+        }
     }
 
     private void string(LuaString text) {

@@ -55,8 +55,8 @@ public final class JavaReplyDecoder {
         return convert(reply);
     }
 
+    @SuppressWarnings("IfChainToSwitch") // Linking a switch would slow down every start.
     private @Nullable Object convert(RespValue value) {
-        // Not a switch: this is on the start path, and runs for each element of a reply.
         if (value instanceof RespValue.Bulk bulk) {
             return string(bulk.bytes());
         } else if (value instanceof RespValue.Int number) {

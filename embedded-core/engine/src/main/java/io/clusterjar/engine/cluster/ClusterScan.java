@@ -87,7 +87,7 @@ final class ClusterScan {
             throw new CommandError(INVALID_CURSOR);
         }
         try {
-            var unused = Long.parseUnsignedLong(cursor.substring(close + 2));
+            var _ = Long.parseUnsignedLong(cursor.substring(close + 2));
         } catch (NumberFormatException _) {
             throw new CommandError(INVALID_CURSOR);
         }

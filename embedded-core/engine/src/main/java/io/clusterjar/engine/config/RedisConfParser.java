@@ -58,7 +58,7 @@ public final class RedisConfParser {
 
         /** Receives a directive of a later release. By default, it is skipped if it has no effect. */
         default void onLaterDirective(Line line, LaterDirective directive) {
-            var unused = directive.reasonToSkip();
+            var _ = directive.reasonToSkip();
         }
 
         /** Returns true if the host has consumed the line, which the parser then skips. */

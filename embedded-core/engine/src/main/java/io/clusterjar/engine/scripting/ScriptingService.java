@@ -48,7 +48,7 @@ public final class ScriptingService implements CommandSource, FunctionLibraries.
         this.blockedClients = blockedClients;
         this.nestedCalls = nestedCalls;
         // Runs the only static initializers that the runtime needs now, instead of later under low memory.
-        LuaString unused = LuaString.EMPTY;
+        LuaString _ = LuaString.EMPTY;
         commands.addOnFirstUse(this, "scripting");
         dataset.libraries().setCompiler(this);
     }

@@ -134,7 +134,7 @@ class UsersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @CsvSource(quoteCharacter = '"', value = {
         "+nosuch, '+nosuch': Unknown command or category name in ACL",
         "-@nosuch, '-@nosuch': Unknown command or category name in ACL",
         "+config|nosuch, '+config|nosuch': Unknown command or category name in ACL",

@@ -23,7 +23,7 @@ class RandomFaultsTest {
     private static final int STEPS = 30;
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Tier.select(1, 6));
+        return IntStream.rangeClosed(1, Tier.select(1, 3, 6));
     }
 
     @ParameterizedTest

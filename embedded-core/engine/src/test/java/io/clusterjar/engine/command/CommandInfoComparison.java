@@ -101,23 +101,21 @@ public final class CommandInfoComparison {
             char type = reply.charAt(at);
             String head = reply.substring(at + 1, end);
             at = end + 2;
-            switch (type) {
+            return switch (type) {
                 case '$' -> {
                     String text = reply.substring(at, at + Integer.parseInt(head));
                     at += text.length() + 2;
-                    return text;
+                    yield text;
                 }
                 case '*', '~', '%' -> {
                     List<Object> parts = new ArrayList<>();
                     for (int left = Integer.parseInt(head) * (type == '%' ? 2 : 1); left > 0; left--) {
                         parts.add(read());
                     }
-                    return parts;
+                    yield parts;
                 }
-                default -> {
-                    return head;
-                }
-            }
+                default -> head;
+            };
         }
     }
 }

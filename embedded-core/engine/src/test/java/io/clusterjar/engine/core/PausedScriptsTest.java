@@ -54,7 +54,7 @@ class PausedScriptsTest {
             }
         };
         EngineFixture small = new EngineFixture(oneMegabyte, List.of());
-        ScriptingService unused = new ScriptingService(
+        ScriptingService _ = new ScriptingService(
                 small.engine().env(),
                 small.engine().dataset(),
                 small.engine().execution(),

@@ -79,46 +79,38 @@ final class TestCommands implements CommandGroup {
     @Override
     public CallOutcome run(CommandDefinition row, Call call) {
         Connection client = EngineCall.of(call).connection();
-        switch ((Row) row) {
-            case T_PING -> {
-                return call.reply().status("PONG");
-            }
+        return switch ((Row) row) {
+            case T_PING -> call.reply().status("PONG");
             case T_AUTH -> {
                 client.authenticate(engine.access().users().defaultUser());
-                return call.reply().ok();
+                yield call.reply().ok();
             }
             case T_DB -> {
                 int index = (int) NumericArgs.parseLong(call.args(), 1);
                 call.db(index);
                 client.session().setDatabase(index);
-                return call.reply().ok();
+                yield call.reply().ok();
             }
-            case T_DEL -> {
-                return delete(call);
-            }
+            case T_DEL -> delete(call);
             case T_PEXPIREAT -> {
                 KeyEntry entry = call.writeEntry(1);
                 if (entry == null) {
-                    return call.reply().integer(0);
+                    yield call.reply().integer(0);
                 }
                 call.db().setExpire(entry, NumericArgs.parseLong(call.args(), 2));
                 call.changed(1, KeyEvent.GENERIC, "expire");
-                return call.reply().integer(1);
+                yield call.reply().integer(1);
             }
-            case T_TAKE -> {
-                return take(call);
-            }
+            case T_TAKE -> take(call);
             case ASKING -> {
                 client.session().setAsking(true);
-                return call.reply().ok();
+                yield call.reply().ok();
             }
             case T_PARK -> {
                 long timeoutMs = NumericArgs.parseLong(call.args(), 1);
-                return EngineCall.of(call).park(timeoutMs, () -> client.out().status("LATE"));
+                yield EngineCall.of(call).park(timeoutMs, () -> client.out().status("LATE"));
             }
-            case T_SAVE -> {
-                return call.reply().ok();
-            }
+            case T_SAVE -> call.reply().ok();
             case T_MUTE -> {
                 ReplyMode replies = client.session().replies();
                 replies.on();
@@ -126,29 +118,24 @@ final class TestCommands implements CommandGroup {
                     replies.off();
                 } else if (call.args().is(1, "skip")) {
                     replies.skipNext();
-                    return call.noReply();
+                    yield call.noReply();
                 }
-                return call.reply().ok();
+                yield call.reply().ok();
             }
             case T_SLEEP -> {
                 sleep.accept(NumericArgs.parseLong(call.args(), 1));
-                return call.reply().ok();
+                yield call.reply().ok();
             }
             case T_TWO -> {
                 call.propagateNothing();
                 call.propagateAlso("SET".getBytes(), call.args().copy(1), "1".getBytes());
                 call.propagateAlso("SET".getBytes(), call.args().copy(2), "2".getBytes());
                 call.dirty(2);
-                return call.reply().ok();
+                yield call.reply().ok();
             }
-            case T_WITHIN -> {
-                return within(EngineCall.of(call));
-            }
-            case T_BOX, T_BOX_GET -> {
-                return call.reply().status(((Row) row).spec.name());
-            }
-        }
-        throw new CommandError("ERR no such row");
+            case T_WITHIN -> within(EngineCall.of(call));
+            case T_BOX, T_BOX_GET -> call.reply().status(((Row) row).spec.name());
+        };
     }
 
     private CallOutcome within(EngineCall call) {

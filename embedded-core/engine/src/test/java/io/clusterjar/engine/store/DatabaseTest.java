@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,7 +77,8 @@ class DatabaseTest {
     @Test
     @Tag("slow")
     void shouldAgreeWithAMapWhenChangedAtRandom() {
-        for (int seed = 0; seed < 12; seed++) {
+        int seeds = Tier.isLong() ? 12 : 4;
+for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Database database = new Database(0, seed, seed % 2 == 0);
             Map<String, Expected> model = new HashMap<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -16,11 +17,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that a database reports its heap usage to within 20%. */
 @Tag("slow")
 class MemoryBytesTest {
-    private enum Data {
+    enum Data {
         STRINGS(100_000, i -> StringValue.of(Bytes.latin1("value:" + i))),
         INTEGERS(100_000, StringValue::of),
         LONG_STRINGS(4_000, i -> StringValue.of(new byte[4_000 + i])),
@@ -124,8 +126,9 @@ class MemoryBytesTest {
          */
         public static void main(String[] args) {
             usedBytes(); // collects the garbage of JVM start-up
-            for (Data data : Data.values()) {
-                Database db = filled(data); // in a separate frame, so that no local variable retains the data
+            for (String name : args) {
+Data data = Data.valueOf(name);
+Database db = filled(data); // in a separate frame, so that no local variable retains the data
                 long full = usedBytes();
                 long reported = db.memoryBytes();
                 db.clear();
@@ -139,18 +142,22 @@ class MemoryBytesTest {
     @BeforeAll
     static void measure() throws IOException {
         Process jvm = OtherJvm.start(
-                System.getProperty("java.home"), List.of("-XX:+UseSerialGC", "-Xmx512m"), Measurement.class);
+                System.getProperty("java.home"), List.of("-XX:+UseSerialGC", "-Xmx512m"), Measurement.class, kinds().stream().map(Data::name).toArray(String[]::new));
         try (BufferedReader printed = jvm.inputReader()) {
-            for (Data data : Data.values()) {
-                String line = printed.readLine();
+            for (Data data : kinds()) {
+String line = printed.readLine();
                 assertThat(line).startsWith(data + " ");
                 MEASURED.put(data, line.split(" "));
             }
         }
     }
 
+    static List<Data> kinds() {
+        return Tier.isLong() ? List.of(Data.values()) : List.of(Data.STRINGS, Data.SMALL_HASHES, Data.LARGE_SETS, Data.SMALL_SORTED_SETS, Data.LARGE_LISTS, Data.STREAMS);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("kinds")
     void shouldMatchActualHeapUsage(Data data) {
         assertThat(Double.parseDouble(MEASURED.get(data)[1])).isBetween(0.8, 1.2);
         assertThat(Long.parseLong(MEASURED.get(data)[2])).isLessThan(1000);

@@ -134,9 +134,13 @@ class PageWideningTest {
         assertThat(table.usedBytes() - table.bucketBytes() - emptyBytes).isEqualTo(100_000 * 12);
     }
 
+    static LongStream modelSeeds() {
+        return LongStream.rangeClosed(1, Tier.isLong() ? 6 : 2);
+    }
+
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("modelSeeds")
     void shouldAgreeWithAModelWhenAHashGrowsAndShrinks(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int ids = 0;

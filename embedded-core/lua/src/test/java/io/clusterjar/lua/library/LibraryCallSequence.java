@@ -137,26 +137,26 @@ final class LibraryCallSequence {
     }
 
     private String format(@Nullable Object value) {
-return switch (value) {
-case Double number -> hexadecimal(Double.doubleToRawLongBits(number));
-case LuaString text -> text.length() + ":" + text;
-case LuaTable table -> {
-            List<String> parts = new ArrayList<>();
-            boolean unordered = false;
-            for (Object key = table.next(null); key != null; key = table.next(key)) {
-                parts.add(format(key) + "=" + format(table.get(key)));
-                unordered |= key instanceof LuaTable;
+        return switch (value) {
+            case Double number -> hexadecimal(Double.doubleToRawLongBits(number));
+            case LuaString text -> text.length() + ":" + text;
+            case LuaTable table -> {
+                List<String> parts = new ArrayList<>();
+                boolean unordered = false;
+                for (Object key = table.next(null); key != null; key = table.next(key)) {
+                    parts.add(format(key) + "=" + format(table.get(key)));
+                    unordered |= key instanceof LuaTable;
+                }
+                if (unordered) {
+                    Collections.sort(parts); // the order of table keys depends on their addresses
+                }
+                yield "{" + String.join(" ", parts) + "}";
             }
-            if (unordered) {
-                Collections.sort(parts); // the order of table keys depends on their addresses
-            }
-            yield "{" + String.join(" ", parts) + "}";
-}
-case LuaFunction _ -> "function";
-case LuaPointer _ -> "userdata";
-case null -> "nil";
-default -> value.toString();
-};
+            case LuaFunction _ -> "function";
+            case LuaPointer _ -> "userdata";
+            case null -> "nil";
+            default -> value.toString();
+        };
     }
 
     private static String hexadecimal(long bits) {
@@ -165,34 +165,34 @@ default -> value.toString();
     }
 
     private void write(@Nullable Object value) {
-switch (value) {
-case Double number -> {
-            byte[] bytes = new byte[Double.BYTES];
-            long bits = Double.doubleToRawLongBits(number);
-            for (int i = 0; i < bytes.length; i++) {
-                bytes[i] = (byte) (bits >>> 56 - 8 * i);
+        switch (value) {
+            case Double number -> {
+                byte[] bytes = new byte[Double.BYTES];
+                long bits = Double.doubleToRawLongBits(number);
+                for (int i = 0; i < bytes.length; i++) {
+                    bytes[i] = (byte) (bits >>> 56 - 8 * i);
+                }
+                source.append("D");
+                write(bytes);
             }
-            source.append("D");
-            write(bytes);
-}
-case LuaString text -> write(text.bytes());
-case LuaTable table -> {
-            source.append("T(");
-            String separator = "";
-            for (Object key = table.next(null); key != null; key = table.next(key)) {
-                source.append(separator);
-                write(key);
-                source.append(',');
-                write(table.get(key));
-                separator = ",";
+            case LuaString text -> write(text.bytes());
+            case LuaTable table -> {
+                source.append("T(");
+                String separator = "";
+                for (Object key = table.next(null); key != null; key = table.next(key)) {
+                    source.append(separator);
+                    write(key);
+                    source.append(',');
+                    write(table.get(key));
+                    separator = ",";
+                }
+                source.append(')');
             }
-            source.append(')');
-}
-case LuaFunction _ -> source.append("F");
-case LuaPointer _ -> source.append("cjson.null");
-case null -> source.append("nil");
-default -> source.append(value);
-}
+            case LuaFunction _ -> source.append("F");
+            case LuaPointer _ -> source.append("cjson.null");
+            case null -> source.append("nil");
+            default -> source.append(value);
+        }
     }
 
     private void write(byte[] text) {

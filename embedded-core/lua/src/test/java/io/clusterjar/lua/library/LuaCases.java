@@ -81,65 +81,65 @@ final class LuaCases {
     }
 
     private static String source(@Nullable Object value) {
-return switch (value) {
-case Literal literal -> literal.source();
-case LuaString text -> {
-            StringBuilder source = new StringBuilder("\"");
-            for (int i = 0; i < text.length(); i++) {
-                int c = text.byteAt(i);
-                source.append('\\').append(c / 100).append(c / 10 % 10).append(c % 10);
+        return switch (value) {
+            case Literal literal -> literal.source();
+            case LuaString text -> {
+                StringBuilder source = new StringBuilder("\"");
+                for (int i = 0; i < text.length(); i++) {
+                    int c = text.byteAt(i);
+                    source.append('\\').append(c / 100).append(c / 10 % 10).append(c % 10);
+                }
+                yield source.append('"').toString();
             }
-            yield source.append('"').toString();
-}
-case LuaTable table -> {
-            StringBuilder source = new StringBuilder("{");
-            for (int i = 1; i <= table.length(); i++) {
-                source.append(source(table.get(i))).append(',');
+            case LuaTable table -> {
+                StringBuilder source = new StringBuilder("{");
+                for (int i = 1; i <= table.length(); i++) {
+                    source.append(source(table.get(i))).append(',');
+                }
+                yield source.append('}').toString();
             }
-            yield source.append('}').toString();
-}
-case Double number -> {
-            if (number.isNaN()) {
-                yield Double.doubleToRawLongBits(number) < 0 ? "(0/0)" : "(-(0/0))";
-            } else if (number.isInfinite()) {
-                yield number < 0 ? "(-1/0)" : "(1/0)";
+            case Double number -> {
+                if (number.isNaN()) {
+                    yield Double.doubleToRawLongBits(number) < 0 ? "(0/0)" : "(-(0/0))";
+                } else if (number.isInfinite()) {
+                    yield number < 0 ? "(-1/0)" : "(1/0)";
+                }
+                yield number == 0 && 1 / number < 0 ? "(-1/(1/0))" : "(" + Double.toString(number) + ")";
             }
-            yield number == 0 && 1 / number < 0 ? "(-1/(1/0))" : "(" + Double.toString(number) + ")";
-}
-case null, default -> String.valueOf(value).replace("null", "nil");
-};
+            case null, default -> String.valueOf(value).replace("null", "nil");
+        };
     }
 
     private static String format(@Nullable Object value) {
-return switch (value) {
-case LuaString text -> {
-            StringBuilder formatted = new StringBuilder("\"");
-            for (int i = 0; i < text.length(); i++) {
-                int c = text.byteAt(i);
-                if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-                    formatted.append('\\').append(c).append(';');
-                } else {
-                    formatted.append((char) c);
+        return switch (value) {
+            case LuaString text -> {
+                StringBuilder formatted = new StringBuilder("\"");
+                for (int i = 0; i < text.length(); i++) {
+                    int c = text.byteAt(i);
+                    if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                        formatted.append('\\').append(c).append(';');
+                    } else {
+                        formatted.append((char) c);
+                    }
                 }
+                yield formatted.append('"').toString();
             }
-            yield formatted.append('"').toString();
-}
-case LuaTable table -> {
-            StringBuilder formatted = new StringBuilder("{");
-            for (int i = 1; i <= table.length(); i++) {
-                formatted.append(i == 1 ? "" : " ").append(format(table.get(i)));
+            case LuaTable table -> {
+                StringBuilder formatted = new StringBuilder("{");
+                for (int i = 1; i <= table.length(); i++) {
+                    formatted.append(i == 1 ? "" : " ").append(format(table.get(i)));
+                }
+                yield formatted.append('}').toString();
             }
-            yield formatted.append('}').toString();
-}
-case Double number -> {
-            if (number.isNaN() || number.isInfinite()) {
-                yield LuaNumbers.text(number).toString();
+            case Double number -> {
+                if (number.isNaN() || number.isInfinite()) {
+                    yield LuaNumbers.text(number).toString();
+                }
+                byte[] out = new byte[PrintfNumbers.MAX_LENGTH];
+                int end = PrintfNumbers.general(number, 17, false, out, 0);
+                yield (Double.doubleToRawLongBits(number) < 0 ? "-" : "") + LuaString.copyOf(out, 0, end);
             }
-            byte[] out = new byte[PrintfNumbers.MAX_LENGTH];
-            int end = PrintfNumbers.general(number, 17, false, out, 0);
-            yield (Double.doubleToRawLongBits(number) < 0 ? "-" : "") + LuaString.copyOf(out, 0, end);
-}
-case null, default -> String.valueOf(value).replace("null", "nil");
-};
+            case null, default -> String.valueOf(value).replace("null", "nil");
+        };
     }
 }

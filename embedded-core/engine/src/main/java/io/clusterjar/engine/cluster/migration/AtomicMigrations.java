@@ -239,7 +239,7 @@ public final class AtomicMigrations {
         } else {
             holds.put(slots, phase);
         }
-        var unused = ports.env().timers().after(0, this::tick);
+        var _ = ports.env().timers().after(0, this::tick);
     }
 
     boolean holdsAt(SlotRanges slots, Phase phase) {
@@ -249,7 +249,7 @@ public final class AtomicMigrations {
     /** Cancels the task for exactly these slots in the next iteration, and removes its hold. */
     public void cancel(SlotSet slots) {
         MigrationTask task = find(slots);
-        var unused = ports.env().timers().after(0, () -> {
+        var _ = ports.env().timers().after(0, () -> {
             holds.remove(slots);
             if (task != null && !(task instanceof ReplicatedImport)) {
                 task.cancel();

@@ -101,7 +101,7 @@ final class ValkeyMigrationCommands {
 
     private boolean isInteger(int index) {
         try {
-            var unused = NumericArgs.parseLong(args, index);
+            var _ = NumericArgs.parseLong(args, index);
             return true;
         } catch (CommandError _) {
             return false;

@@ -39,21 +39,15 @@ final class PredixyConfigCommand {
 
     /** Returns the reply without its final CRLF. */
     String execute(List<String> args, Runnable resetStats) {
-        switch (args.get(1).toLowerCase(java.util.Locale.ROOT)) {
-            case "get" -> {
-                return args.size() == 3 ? get(args.get(2)) : "-ERR argument wrong";
-            }
-            case "set" -> {
-                return args.size() == 4 && set(args.get(2), args.get(3)) ? "+OK" : "-ERR argument wrong";
-            }
+        return switch (args.get(1).toLowerCase(java.util.Locale.ROOT)) {
+            case "get" -> args.size() == 3 ? get(args.get(2)) : "-ERR argument wrong";
+            case "set" -> args.size() == 4 && set(args.get(2), args.get(3)) ? "+OK" : "-ERR argument wrong";
             case "resetstat" -> {
                 resetStats.run();
-                return "+OK";
+                yield "+OK";
             }
-            default -> {
-                return "-ERR CONFIG subcommand must be one of GET, SET";
-            }
-        }
+            default -> "-ERR CONFIG subcommand must be one of GET, SET";
+        };
     }
 
     private String get(String pattern) {

@@ -63,7 +63,7 @@ final class ResyncBackup {
             return;
         }
         try {
-            var unused = selectReplaced(ResyncBackupFile.among(disk.list()), Long.MAX_VALUE); // fails early
+            var _ = selectReplaced(ResyncBackupFile.among(disk.list()), Long.MAX_VALUE); // fails early
             file = disk.createPrivate(TEMPORARY);
         } catch (UncheckedIOException e) {
             end(e);

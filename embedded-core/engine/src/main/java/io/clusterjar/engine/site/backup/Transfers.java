@@ -321,7 +321,7 @@ public final class Transfers implements CommandCheck {
         try {
             long result = step.getAsBoolean() ? 1 : 0;
             return reply -> {
-                var unused = reply.integer(result);
+                var _ = reply.integer(result);
             };
         } catch (CommandError e) {
             current.failed = true;
@@ -338,7 +338,7 @@ public final class Transfers implements CommandCheck {
 
     private static Consumer<Reply> error(String text) {
         return reply -> {
-            var unused = reply.error(text);
+            var _ = reply.error(text);
         };
     }
 

@@ -138,7 +138,7 @@ final class SlotStreams implements KeyListener {
         ImportPace.schedule(engine, () -> {
             String error = apply(token, chunkIndex, chunk);
             engine.blockedClients().resume(client, reply -> {
-                var unused = error == null ? reply.ok() : reply.error(error);
+                var _ = error == null ? reply.ok() : reply.error(error);
             });
         });
         return call.park(0, null);

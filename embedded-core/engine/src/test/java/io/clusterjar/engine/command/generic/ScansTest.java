@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.set.SetCommands;
 import io.clusterjar.engine.command.string.StringCommands;
 import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -85,7 +86,7 @@ class ScansTest {
         "ZADD c 1 %s, ZREM c %s, ZSCAN c"
     })
     void shouldReturnEachElementOnceWhenEachPageIsDeleted(String write, String delete, String command) {
-        for (int count : new int[] {1, 10, 100, 1000}) {
+        for (int count : Tier.isLong() ? List.of(1, 10, 100, 1000) : List.of(1, 100)) {
             Set<String> names = names("e", 3333);
             names.forEach(name -> node.run(write.formatted(name)));
             List<String> seen = new ArrayList<>();

@@ -113,7 +113,8 @@ class RdbReaderTest {
         SplittableRandom random = new SplittableRandom(6);
         byte[] file = file();
         int rejected = 0;
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.isLong() ? 20_000 : 5_000;
+for (int i = 0; i < rounds; i++) {
             byte[] damaged = file.clone();
             for (int j = random.nextInt(3); j >= 0; j--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
@@ -125,7 +126,7 @@ class RdbReaderTest {
                 rejected++;
             }
         }
-        assertThat(rejected).isGreaterThan(19_000);
+        assertThat(rejected).isGreaterThan(rounds * 19 / 20);
     }
 
     @ParameterizedTest

@@ -22,6 +22,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -244,7 +245,8 @@ class StreamDumpLikeRedisTest {
         byte[] payload = DumpPayload.encode(RdbDialect.REDIS_7_2, valueOf(embedded));
         SplittableRandom random = new SplittableRandom(7);
         int rejected = 0;
-        for (int i = 0; i < 20_000; i++) {
+        int rounds = Tier.select(2_000, 5_000, 20_000);
+for (int i = 0; i < rounds; i++) {
             byte[] damaged = payload.clone();
             damaged[1 + random.nextInt(damaged.length - 11)] = (byte) random.nextInt(256);
             try {
@@ -256,7 +258,7 @@ class StreamDumpLikeRedisTest {
                 rejected++;
             }
         }
-        assertThat(rejected).isGreaterThan(5_000);
+        assertThat(rejected).isGreaterThan(rounds / 4);
         byte[] tooShort = java.util.Arrays.copyOf(payload, 60);
         assertThatThrownBy(() -> DumpPayload.decode(tooShort, EncodingLimits.DEFAULT))
                 .isInstanceOf(CorruptRdbException.class);

@@ -125,40 +125,46 @@ final class ModelNode implements Copy.Storage, MasterRules.Feed {
     }
 
     private boolean dispatch(ModelEvent event) {
-        if (event instanceof Message message) {
+switch (event) {
+case Message message -> {
             if (message.from() == upstream) {
                 onMasterMessage(message.body());
             } else {
                 onReplicaMessage(message.from(), message.body());
             }
-        } else if (event instanceof Stand stand) {
+}
+case Stand stand -> {
             linkTo(NOBODY, Resync.PARTIAL);
             master.propose(idOf(index), stand.epoch());
             return offersTerm();
-        } else if (event instanceof Write write) {
+}
+case Write write -> {
             Append append = new Append(Character.forDigit(write.number(), 10));
             apply(append);
             broadcast(append);
             facts.add(new Fact(Kind.WRITTEN, master.ballot(), data));
-        } else if (event instanceof Change change) {
+}
+case Change change -> {
             List<String> members = ids(change.members());
             return !copy.term().members().equals(members) && master.changeMembers(master.ballot(), members);
-        } else if (event instanceof Connect connect) {
+}
+case Connect connect -> {
             master.reset();
             links.remove(connect.master());
             linkTo(connect.master(), connect.resync());
             replica.onConnecting();
-        } else if (event instanceof Open open) {
+}
+case Open open -> {
             master.onClosed(open.replica());
             links.put(open.replica(), Link.OPEN);
             send(open.replica(), master.status(isActive() ? State.ACTIVE : State.WAITING, false, 0));
-        } else if (event instanceof Lose lose) {
-            onLost(lose.node());
-        } else if (event == Local.CRASH) {
-            restart();
-        } else {
-            return fsync();
-        }
+}
+case Lose lose -> onLost(lose.node());
+case Local.CRASH -> restart();
+case Local.FSYNC -> {
+return fsync();
+}
+}
         return true;
     }
 
@@ -192,32 +198,34 @@ final class ModelNode implements Copy.Storage, MasterRules.Feed {
     }
 
     private void onMasterMessage(Record body) {
-        if (body instanceof CopyStatus offer) {
+switch (body) {
+case CopyStatus offer -> {
             if (replica.onOffer(offer, idOf(index), !data.isEmpty()) instanceof Follow follow) {
                 send(upstream, follow);
             }
-        } else if (body instanceof Accepted accepted) {
+}
+case Accepted accepted -> {
             replica.onAccepted(accepted.position());
             send(upstream, new Psync(resync == Resync.PARTIAL && !hasPosition() ? Resync.FULL : resync, data));
             resync = Resync.PARTIAL;
-        } else if (body instanceof FullResync full) {
+}
+case FullResync full -> {
             if (replica.acceptsSnapshot(full.offset())) {
                 data = "";
                 replica.onDataDiscarded();
             } else {
                 linkTo(NOBODY, Resync.PARTIAL);
             }
-        } else if (body instanceof Snapshot snapshot) {
+}
+case Snapshot snapshot -> {
             data = snapshot.data();
             replica.onSnapshotLoaded();
             streaming = replica.onConnected();
-        } else if (body instanceof Continue) {
-            streaming = replica.onConnected();
-        } else if (body instanceof Announce announce) {
-            replica.onTerm(announce.position());
-        } else {
-            apply((Append) body);
-        }
+}
+case Continue _ -> streaming = replica.onConnected();
+case Announce announce -> replica.onTerm(announce.position());
+default -> apply((Append) body);
+}
     }
 
     private void onReplicaMessage(int peer, Record body) {
