@@ -374,8 +374,11 @@ final class ConfigValueCodec {
         while (at >= 0) {
             int end = text.indexOf('}', at);
             String name = end < 0 ? "" : text.substring(at + 1, end);
-            at = switch (name) { case "title", "listen-addr", "server-mode", "port", "tls-port", "unixsocket", "config-file" -> text.indexOf('{', end);
-default -> throw new InvalidConfigException("template format is invalid or contains unknown variables"); };
+            at = switch (name) {
+                case "title", "listen-addr", "server-mode", "port", "tls-port", "unixsocket", "config-file" ->
+                    text.indexOf('{', end);
+                default -> throw new InvalidConfigException("template format is invalid or contains unknown variables");
+            };
         }
         return text;
     }

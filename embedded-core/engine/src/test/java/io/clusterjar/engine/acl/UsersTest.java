@@ -134,21 +134,23 @@ class UsersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {
-        "+nosuch, '+nosuch': Unknown command or category name in ACL",
-        "-@nosuch, '-@nosuch': Unknown command or category name in ACL",
-        "+config|nosuch, '+config|nosuch': Unknown command or category name in ACL",
-        "+config|get|x, '+config|get|x': Allowing first-arg of a subcommand is not supported",
-        "+select|, '+select|': Syntax error",
-        "what, 'what': Syntax error",
-        "%~x, '%~x': Syntax error",
-        "~a ~* ~b, '~b': Adding a pattern after the * pattern",
-        "&* &b, '&b': Adding a pattern after the * pattern",
-        "<z, '<z': The password you are trying to remove from the user does not exist",
-        "#x, '#x': The password hash must be exactly 64 characters",
-        "(on), '(on)': Syntax error",
-        "(+get ~a, starting at '(+get'",
-    })
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "+nosuch, '+nosuch': Unknown command or category name in ACL",
+                "-@nosuch, '-@nosuch': Unknown command or category name in ACL",
+                "+config|nosuch, '+config|nosuch': Unknown command or category name in ACL",
+                "+config|get|x, '+config|get|x': Allowing first-arg of a subcommand is not supported",
+                "+select|, '+select|': Syntax error",
+                "what, 'what': Syntax error",
+                "%~x, '%~x': Syntax error",
+                "~a ~* ~b, '~b': Adding a pattern after the * pattern",
+                "&* &b, '&b': Adding a pattern after the * pattern",
+                "<z, '<z': The password you are trying to remove from the user does not exist",
+                "#x, '#x': The password hash must be exactly 64 characters",
+                "(on), '(on)': Syntax error",
+                "(+get ~a, starting at '(+get'",
+            })
     void shouldApplyRulesAtomically(String rules, String error) {
         alice("on >x ~k +get");
         String before = String.valueOf(users.find("alice"));

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
  * stay parsable. {@code -Dclusterjar.test.bus.packets=N} sets the number of packets.
  */
 class BusFuzzTest {
-    private static final int PACKETS = Integer.getInteger("clusterjar.test.bus.packets", Tier.isLong() ? 30_000 : 10_000);
+    private static final int PACKETS =
+            Integer.getInteger("clusterjar.test.bus.packets", Tier.isLong() ? 30_000 : 10_000);
     /** Offsets of header fields. Corruption is biased towards them. */
     private static final int[] FIELDS = {4, 8, 10, 12, 14, 16, 24, 32, 40, 80, 2128, 2168, 2214, 2246, 2248, 2250, 2253
     };

@@ -83,8 +83,9 @@ class TemporaryMemoryTest {
                 "HSCAN h 0 MATCH none"
             })
     void shouldNotCopyUnrequestedHashValues(String request) {
+        byte[] value = latin1("x".repeat(LIMIT_BYTES / 2));
         for (int i = 0; i < 10; i++) {
-            node.run(latin1("HSET"), latin1("h"), latin1("f" + i), new byte[LIMIT_BYTES / 2]);
+            node.run(latin1("HSET"), latin1("h"), latin1("f" + i), value);
         }
         byte[][] args = RespText.splitArgs(request);
         node.run(args); // loads the classes, which also allocates

@@ -4,7 +4,6 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandDefinition;
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;

@@ -78,7 +78,7 @@ class DatabaseTest {
     @Tag("slow")
     void shouldAgreeWithAMapWhenChangedAtRandom() {
         int seeds = Tier.isLong() ? 12 : 4;
-for (int seed = 0; seed < seeds; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Database database = new Database(0, seed, seed % 2 == 0);
             Map<String, Expected> model = new HashMap<>();

@@ -16,7 +16,6 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that a database reports its heap usage to within 20%. */
@@ -127,8 +126,8 @@ class MemoryBytesTest {
         public static void main(String[] args) {
             usedBytes(); // collects the garbage of JVM start-up
             for (String name : args) {
-Data data = Data.valueOf(name);
-Database db = filled(data); // in a separate frame, so that no local variable retains the data
+                Data data = Data.valueOf(name);
+                Database db = filled(data); // in a separate frame, so that no local variable retains the data
                 long full = usedBytes();
                 long reported = db.memoryBytes();
                 db.clear();
@@ -142,10 +141,13 @@ Database db = filled(data); // in a separate frame, so that no local variable re
     @BeforeAll
     static void measure() throws IOException {
         Process jvm = OtherJvm.start(
-                System.getProperty("java.home"), List.of("-XX:+UseSerialGC", "-Xmx512m"), Measurement.class, kinds().stream().map(Data::name).toArray(String[]::new));
+                System.getProperty("java.home"),
+                List.of("-XX:+UseSerialGC", "-Xmx512m"),
+                Measurement.class,
+                kinds().stream().map(Data::name).toArray(String[]::new));
         try (BufferedReader printed = jvm.inputReader()) {
             for (Data data : kinds()) {
-String line = printed.readLine();
+                String line = printed.readLine();
                 assertThat(line).startsWith(data + " ");
                 MEASURED.put(data, line.split(" "));
             }
@@ -153,7 +155,15 @@ String line = printed.readLine();
     }
 
     static List<Data> kinds() {
-        return Tier.isLong() ? List.of(Data.values()) : List.of(Data.STRINGS, Data.SMALL_HASHES, Data.LARGE_SETS, Data.SMALL_SORTED_SETS, Data.LARGE_LISTS, Data.STREAMS);
+        return Tier.isLong()
+                ? List.of(Data.values())
+                : List.of(
+                        Data.STRINGS,
+                        Data.SMALL_HASHES,
+                        Data.LARGE_SETS,
+                        Data.SMALL_SORTED_SETS,
+                        Data.LARGE_LISTS,
+                        Data.STREAMS);
     }
 
     @ParameterizedTest

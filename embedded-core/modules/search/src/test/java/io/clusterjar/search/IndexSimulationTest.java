@@ -95,7 +95,7 @@ class IndexSimulationTest {
                     run.reached(node.isMaster() ? INDEXED_ON_MASTER : INDEXED_ON_REPLICA);
                 }
             }
-            var unused = run.client("reader")
+            var _ = run.client("reader")
                     .executeAsync("FT.SEARCH", "hashes", "tide", "NOCONTENT")
                     .thenAccept(reply -> {
                         if (reply instanceof List<?> results && results.size() > 1) {
@@ -105,7 +105,7 @@ class IndexSimulationTest {
         });
         // Faults and keys of another type make many writes fail, which does not matter to the invariant.
         repeat(run, WRITE_INTERVAL, () -> {
-            var unused = client.executeAsync(write(random).split(" ", -1));
+            var _ = client.executeAsync(write(random).split(" ", -1));
         });
     }
 
@@ -122,7 +122,7 @@ class IndexSimulationTest {
     private static void define(Run run, SimulatedClient client) {
         for (ClusterNode master : run.deployment().masters()) {
             for (String definition : DEFINITIONS) {
-                var unused = client.executeAsync(master, definition.split(" ", -1));
+                var _ = client.executeAsync(master, definition.split(" ", -1));
             }
         }
     }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares what the array fuzzer does not reach: extreme indexes, limits, {@code ARINFO} and regular expressions. */
@@ -65,6 +66,7 @@ class ArrayCommandsLikeRedisTest {
         ReplyComparison.table(redis, table.toString(), new ArrayCommands());
     }
 
+    @Tag("slow")
     @Test
     void shouldBoundTheWorkWhenPatternsAreHostile() {
         CallFixture embedded = new CallFixture(ServerProfile.REDIS_8_8, new ArrayCommands());

@@ -11,9 +11,12 @@ import io.clusterjar.engine.command.list.ListCommands;
 import io.clusterjar.engine.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.Tier;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the HyperLogLog commands, their stored bytes and their effects with redis-server. */
@@ -247,9 +250,13 @@ class HyperLogLogCommandsLikeRedisTest {
                 """, new HyperLogLogCommands(), new StringCommands());
     }
 
+    static List<Long> sparseLimits() {
+        return Tier.select(List.of(3000L), List.of(0L, 40L, 3000L), List.of(0L, 18L, 40L, 300L, 3000L, 6000L));
+    }
+
     /** Compares the stored bytes at each step, through the conversion from sparse to dense. */
     @ParameterizedTest
-    @ValueSource(longs = {0, 18, 40, 300, 3000, 6000})
+    @MethodSource("sparseLimits")
     void shouldHoldTheSameBytesWhenItGrows(long sparseMaxBytes) {
         try (RealRedis server = RealRedis.start("--hll-sparse-max-bytes", Long.toString(sparseMaxBytes))) {
             CallFixture fixture = newFixture();

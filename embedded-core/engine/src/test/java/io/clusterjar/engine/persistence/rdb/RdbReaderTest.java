@@ -114,7 +114,7 @@ class RdbReaderTest {
         byte[] file = file();
         int rejected = 0;
         int rounds = Tier.isLong() ? 20_000 : 5_000;
-for (int i = 0; i < rounds; i++) {
+        for (int i = 0; i < rounds; i++) {
             byte[] damaged = file.clone();
             for (int j = random.nextInt(3); j >= 0; j--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);

@@ -246,7 +246,7 @@ class StreamDumpLikeRedisTest {
         SplittableRandom random = new SplittableRandom(7);
         int rejected = 0;
         int rounds = Tier.select(2_000, 5_000, 20_000);
-for (int i = 0; i < rounds; i++) {
+        for (int i = 0; i < rounds; i++) {
             byte[] damaged = payload.clone();
             damaged[1 + random.nextInt(damaged.length - 11)] = (byte) random.nextInt(256);
             try {

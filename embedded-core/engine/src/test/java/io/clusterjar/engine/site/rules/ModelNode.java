@@ -125,46 +125,46 @@ final class ModelNode implements Copy.Storage, MasterRules.Feed {
     }
 
     private boolean dispatch(ModelEvent event) {
-switch (event) {
-case Message message -> {
-            if (message.from() == upstream) {
-                onMasterMessage(message.body());
-            } else {
-                onReplicaMessage(message.from(), message.body());
+        switch (event) {
+            case Message message -> {
+                if (message.from() == upstream) {
+                    onMasterMessage(message.body());
+                } else {
+                    onReplicaMessage(message.from(), message.body());
+                }
             }
-}
-case Stand stand -> {
-            linkTo(NOBODY, Resync.PARTIAL);
-            master.propose(idOf(index), stand.epoch());
-            return offersTerm();
-}
-case Write write -> {
-            Append append = new Append(Character.forDigit(write.number(), 10));
-            apply(append);
-            broadcast(append);
-            facts.add(new Fact(Kind.WRITTEN, master.ballot(), data));
-}
-case Change change -> {
-            List<String> members = ids(change.members());
-            return !copy.term().members().equals(members) && master.changeMembers(master.ballot(), members);
-}
-case Connect connect -> {
-            master.reset();
-            links.remove(connect.master());
-            linkTo(connect.master(), connect.resync());
-            replica.onConnecting();
-}
-case Open open -> {
-            master.onClosed(open.replica());
-            links.put(open.replica(), Link.OPEN);
-            send(open.replica(), master.status(isActive() ? State.ACTIVE : State.WAITING, false, 0));
-}
-case Lose lose -> onLost(lose.node());
-case Local.CRASH -> restart();
-case Local.FSYNC -> {
-return fsync();
-}
-}
+            case Stand stand -> {
+                linkTo(NOBODY, Resync.PARTIAL);
+                master.propose(idOf(index), stand.epoch());
+                return offersTerm();
+            }
+            case Write write -> {
+                Append append = new Append(Character.forDigit(write.number(), 10));
+                apply(append);
+                broadcast(append);
+                facts.add(new Fact(Kind.WRITTEN, master.ballot(), data));
+            }
+            case Change change -> {
+                List<String> members = ids(change.members());
+                return !copy.term().members().equals(members) && master.changeMembers(master.ballot(), members);
+            }
+            case Connect connect -> {
+                master.reset();
+                links.remove(connect.master());
+                linkTo(connect.master(), connect.resync());
+                replica.onConnecting();
+            }
+            case Open open -> {
+                master.onClosed(open.replica());
+                links.put(open.replica(), Link.OPEN);
+                send(open.replica(), master.status(isActive() ? State.ACTIVE : State.WAITING, false, 0));
+            }
+            case Lose lose -> onLost(lose.node());
+            case Local.CRASH -> restart();
+            case Local.FSYNC -> {
+                return fsync();
+            }
+        }
         return true;
     }
 
@@ -198,34 +198,34 @@ return fsync();
     }
 
     private void onMasterMessage(Record body) {
-switch (body) {
-case CopyStatus offer -> {
-            if (replica.onOffer(offer, idOf(index), !data.isEmpty()) instanceof Follow follow) {
-                send(upstream, follow);
+        switch (body) {
+            case CopyStatus offer -> {
+                if (replica.onOffer(offer, idOf(index), !data.isEmpty()) instanceof Follow follow) {
+                    send(upstream, follow);
+                }
             }
-}
-case Accepted accepted -> {
-            replica.onAccepted(accepted.position());
-            send(upstream, new Psync(resync == Resync.PARTIAL && !hasPosition() ? Resync.FULL : resync, data));
-            resync = Resync.PARTIAL;
-}
-case FullResync full -> {
-            if (replica.acceptsSnapshot(full.offset())) {
-                data = "";
-                replica.onDataDiscarded();
-            } else {
-                linkTo(NOBODY, Resync.PARTIAL);
+            case Accepted accepted -> {
+                replica.onAccepted(accepted.position());
+                send(upstream, new Psync(resync == Resync.PARTIAL && !hasPosition() ? Resync.FULL : resync, data));
+                resync = Resync.PARTIAL;
             }
-}
-case Snapshot snapshot -> {
-            data = snapshot.data();
-            replica.onSnapshotLoaded();
-            streaming = replica.onConnected();
-}
-case Continue _ -> streaming = replica.onConnected();
-case Announce announce -> replica.onTerm(announce.position());
-default -> apply((Append) body);
-}
+            case FullResync full -> {
+                if (replica.acceptsSnapshot(full.offset())) {
+                    data = "";
+                    replica.onDataDiscarded();
+                } else {
+                    linkTo(NOBODY, Resync.PARTIAL);
+                }
+            }
+            case Snapshot snapshot -> {
+                data = snapshot.data();
+                replica.onSnapshotLoaded();
+                streaming = replica.onConnected();
+            }
+            case Continue _ -> streaming = replica.onConnected();
+            case Announce announce -> replica.onTerm(announce.position());
+            default -> apply((Append) body);
+        }
     }
 
     private void onReplicaMessage(int peer, Record body) {

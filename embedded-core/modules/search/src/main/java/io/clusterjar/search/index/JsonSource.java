@@ -1,7 +1,6 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.json.path.JsonPath;
 import io.clusterjar.json.value.JsonArray;
 import io.clusterjar.json.value.JsonBoolean;
@@ -10,7 +9,6 @@ import io.clusterjar.json.value.JsonNull;
 import io.clusterjar.json.value.JsonNumber;
 import io.clusterjar.json.value.JsonString;
 import io.clusterjar.json.value.JsonValue;
-import io.clusterjar.json.value.JsonWriter;
 import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;

@@ -85,7 +85,7 @@ class BackgroundIndexingTest {
     }
 
     private static void send(Run run, String client, String command, List<String> replies) {
-        var unused = run.client(client)
+        var _ = run.client(client)
                 .executeAsync(command.split(" ", -1))
                 .whenComplete((reply, failure) -> replies.add(String.valueOf(failure == null ? reply : failure)));
     }
