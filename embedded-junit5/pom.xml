@@ -134,9 +134,108 @@
   </build>
 
   <profiles>
-    <!-- Runs the compiled tests again with older clients. -->
+    <!-- Provides the unsupported libraries of OldLibrariesTest, also if -Dtest selects it. -->
     <profile>
       <id>slow</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>old-libraries</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/old-libraries</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId>
+                      <version>5.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId>
+                      <version>5.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId>
+                      <version>1.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId>
+                      <version>1.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId>
+                      <version>1.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId>
+                      <version>1.8.2</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId>
+                      <version>5.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId>
+                      <version>5.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId>
+                      <version>1.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId>
+                      <version>1.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId>
+                      <version>1.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId>
+                      <version>1.11.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>redis.clients</groupId><artifactId>jedis</artifactId>
+                      <version>3.8.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>redis.clients</groupId><artifactId>jedis</artifactId>
+                      <version>5.2.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId>
+                      <version>6.1.10.RELEASE</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId>
+                      <version>6.5.5.RELEASE</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.redisson</groupId><artifactId>redisson</artifactId>
+                      <version>3.51.0</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs the compiled tests again with older clients. -->
+    <profile>
+      <id>long</id>
       <build>
         <plugins>
           <plugin>

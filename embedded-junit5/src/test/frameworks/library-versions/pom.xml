@@ -7,13 +7,13 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <jupiter.version>5.8.0</jupiter.version>
-    <platform.version>1.8.0</platform.version>
+    <maven.compiler.release>25</maven.compiler.release>
+    <jupiter.version>5.12.0</jupiter.version>
+    <platform.version>1.12.0</platform.version>
     <assertj.version>3.22.0</assertj.version>
-    <jedis.version>4.0.0</jedis.version>
-    <lettuce.version>6.1.0.RELEASE</lettuce.version>
-    <redisson.version>3.21.0</redisson.version>
+    <jedis.version>6.0.0</jedis.version>
+    <lettuce.version>6.6.0.RELEASE</lettuce.version>
+    <redisson.version>3.52.0</redisson.version>
     <agrona.version>1.0.0</agrona.version>
     <jctools.version>2.0.2</jctools.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -52,8 +52,13 @@
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
     </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
@@ -92,7 +97,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>

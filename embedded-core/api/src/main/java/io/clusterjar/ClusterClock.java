@@ -132,7 +132,7 @@ public interface ClusterClock {
      *
      * @param <R> {@code io.lettuce.core.resource.ClientResources}, not a class that implements it
      * @throws IllegalArgumentException if {@code resources} has another type
-     * @throws IllegalStateException if Lettuce is older than 6.3.2
+     * @throws IllegalStateException if Lettuce is too old to run its timeouts on a timer; the minimum is 6.6
      * @throws UnsupportedOperationException in virtual time
      * @since 0.1.0
      */

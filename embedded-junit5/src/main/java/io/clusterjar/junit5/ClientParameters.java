@@ -8,6 +8,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.RedisLibrary;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.lang.reflect.ParameterizedType;
@@ -41,46 +42,31 @@ final class ClientParameters {
         MASTER
     }
 
-    /** An enum instead of constructor references, which would load every library eagerly. */
-    private enum Library {
-        JEDIS("Jedis", "4.0"),
-        LETTUCE("Lettuce", "6.1"),
-        REDISSON("Redisson", "3.21");
-
-        private final String title;
-        private final String minimum;
-
-        Library(String title, String minimum) {
-            this.title = title;
-            this.minimum = minimum;
-        }
-    }
-
-    private record ClientType(ClientKind kind, Library library) {}
+    private record ClientType(ClientKind kind, RedisLibrary library) {}
 
     private static final Map<String, ClientType> CLIENT_TYPES = Map.ofEntries(
-            Map.entry(JEDIS + "JedisCluster", new ClientType(ClientKind.CLUSTER, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisClusterClient", new ClientType(ClientKind.CLUSTER, Library.JEDIS)),
-            Map.entry(JEDIS + "UnifiedJedis", new ClientType(ClientKind.BOTH, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisClient", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
-            Map.entry(JEDIS + "JedisPooled", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
-            Map.entry(JEDIS + "JedisSentineled", new ClientType(ClientKind.SENTINEL, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisSentinelClient", new ClientType(ClientKind.SENTINEL, Library.JEDIS)),
-            Map.entry(JEDIS + "Jedis", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
-            Map.entry(LETTUCE + "cluster.RedisClusterClient", new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
+            Map.entry(JEDIS + "JedisCluster", new ClientType(ClientKind.CLUSTER, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "RedisClusterClient", new ClientType(ClientKind.CLUSTER, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "UnifiedJedis", new ClientType(ClientKind.BOTH, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "RedisClient", new ClientType(ClientKind.STANDALONE, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "JedisPooled", new ClientType(ClientKind.STANDALONE, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "JedisSentineled", new ClientType(ClientKind.SENTINEL, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "RedisSentinelClient", new ClientType(ClientKind.SENTINEL, RedisLibrary.JEDIS)),
+            Map.entry(JEDIS + "Jedis", new ClientType(ClientKind.STANDALONE, RedisLibrary.JEDIS)),
+            Map.entry(LETTUCE + "cluster.RedisClusterClient", new ClientType(ClientKind.CLUSTER, RedisLibrary.LETTUCE)),
             Map.entry(
                     LETTUCE + "cluster.api.StatefulRedisClusterConnection",
-                    new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
+                    new ClientType(ClientKind.CLUSTER, RedisLibrary.LETTUCE)),
             Map.entry(
                     LETTUCE + "cluster.api.sync.RedisAdvancedClusterCommands",
-                    new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "RedisClient", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "api.StatefulRedisConnection", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "api.sync.RedisCommands", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
+                    new ClientType(ClientKind.CLUSTER, RedisLibrary.LETTUCE)),
+            Map.entry(LETTUCE + "RedisClient", new ClientType(ClientKind.MASTER, RedisLibrary.LETTUCE)),
+            Map.entry(LETTUCE + "api.StatefulRedisConnection", new ClientType(ClientKind.MASTER, RedisLibrary.LETTUCE)),
+            Map.entry(LETTUCE + "api.sync.RedisCommands", new ClientType(ClientKind.MASTER, RedisLibrary.LETTUCE)),
             Map.entry(
                     LETTUCE + "masterreplica.StatefulRedisMasterReplicaConnection",
-                    new ClientType(ClientKind.SENTINEL, Library.LETTUCE)),
-            Map.entry("org.redisson.api.RedissonClient", new ClientType(ClientKind.BOTH, Library.REDISSON)));
+                    new ClientType(ClientKind.SENTINEL, RedisLibrary.LETTUCE)),
+            Map.entry("org.redisson.api.RedissonClient", new ClientType(ClientKind.BOTH, RedisLibrary.REDISSON)));
 
     private ClientParameters() {}
 
@@ -95,7 +81,7 @@ final class ClientParameters {
             throw request.error("is not a supported client type");
         }
         boolean onClock = request.isOnClusterClock();
-        if (onClock && clientType.library() != Library.LETTUCE) {
+        if (onClock && clientType.library() != RedisLibrary.LETTUCE) {
             throw request.unsupportedOnClusterClock();
         }
         ClientView view = request.view().orElse(null);
@@ -187,6 +173,7 @@ final class ClientParameters {
     }
 
     private static ClientResource create(ParameterRequest request, ClientType clientType, ClientRequest clientRequest) {
+        requireSupported(request);
         try {
             ClientLibrary.Client client = library(clientType.library()).create(clientRequest);
             return new ClientResource(client, request.registerIfShared(client.recovery()));
@@ -195,20 +182,31 @@ final class ClientParameters {
         }
     }
 
-    /** Explains why the library of a client parameter could not be linked. */
-    static ParameterResolutionException linkageFailure(ParameterRequest request, LinkageError error) {
-        Class<?> type = request.type();
-        Library library =
-                Objects.requireNonNull(CLIENT_TYPES.get(type.getName())).library();
-        String reason = Libraries.isOlderThan(library.minimum, type)
-                ? Libraries.requirement("this client", library.title, library.minimum, type)
-                : "a dependency of " + Libraries.describe(library.title, type)
-                        + " is missing from the class path, or a version is unsupported; clusterjar requires "
-                        + library.title + " " + library.minimum + " or later: " + error;
-        return new ParameterResolutionException("parameter " + request.parameter() + ": " + reason, error);
+    /** Throws if the library of a client parameter is too old. Call it before loading a class that uses the library. */
+    static void requireSupported(ParameterRequest request) {
+        try {
+            libraryOf(request).requireSupported(request.type());
+        } catch (IllegalStateException e) {
+            throw request.error(Objects.requireNonNull(e.getMessage()));
+        }
     }
 
-    private static ClientLibrary library(Library library) {
+    /** Explains why the library of a client parameter could not be linked. */
+    static ParameterResolutionException linkageFailure(ParameterRequest request, LinkageError error) {
+        RedisLibrary library = libraryOf(request);
+        return new ParameterResolutionException(
+                "parameter " + request.parameter() + ": a dependency of " + library.describe(request.type())
+                        + " is missing from the class path, or a version is unsupported; " + library.requirement()
+                        + ": " + error,
+                error);
+    }
+
+    private static RedisLibrary libraryOf(ParameterRequest request) {
+        return Objects.requireNonNull(CLIENT_TYPES.get(request.type().getName())).library();
+    }
+
+    /** Uses a switch, because constructor references would load every library. */
+    private static ClientLibrary library(RedisLibrary library) {
         return switch (library) {
             case JEDIS -> new JedisClients();
             case LETTUCE -> new LettuceClients();

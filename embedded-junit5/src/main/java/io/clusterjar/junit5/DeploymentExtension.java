@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.opentest4j.TestAbortedException;
@@ -38,7 +36,7 @@ abstract sealed class DeploymentExtension
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor
-        permits AnnotationExtension, ClusterjarExtension, RegisteredExtension {
+        permits ClusterjarExtension, RegisteredExtension {
     private static final Namespace NAMESPACE = Namespace.create(DeploymentExtension.class);
 
     /** Returns the deployment that this extension manages in a context. */
@@ -65,13 +63,8 @@ abstract sealed class DeploymentExtension
             running.resetIfUsed();
             running.removedSetUp().beforeClass(context.getRequiredTestClass());
         }
-        if (declared.context() != context) {
-            return;
-        }
-        if (declared.isShared()) {
+        if (declared.context() == context && declared.isShared()) {
             DeploymentStore.start(declared);
-        } else {
-            FallbackLocks.holdUntilEnd(context, declared.request().portNames());
         }
     }
 
@@ -81,11 +74,7 @@ abstract sealed class DeploymentExtension
     }
 
     /** Starts or resets the deployment of a test before a constructor with parameters runs. */
-    public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
-        prepareConstructor(instance.getTestClass(), context);
-    }
-
-    private void prepareConstructor(Class<?> testClass, ExtensionContext context) {
+    final void prepareConstructor(Class<?> testClass, ExtensionContext context) {
         boolean hasParameters = false;
         for (Constructor<?> constructor : testClass.getDeclaredConstructors()) {
             hasParameters |= constructor.getParameterCount() > 0;
@@ -111,17 +100,10 @@ abstract sealed class DeploymentExtension
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        boolean constructorWasInjected = ConstructorScope.handOver(context);
         if (SimulatedClusterExtension.isSimulated(context)) {
             return;
         }
         DeploymentAnnotations.requireChaosOnTest(context);
-        if (constructorWasInjected
-                && DeploymentAnnotations.find(context)
-                        .filter(declared -> declared.context().getTestMethod().isPresent())
-                        .isPresent()) {
-            throw new ExtensionConfigurationException(ParameterRequest.methodDeploymentInConstructor());
-        }
         declared(context)
                 .flatMap(declared -> DeploymentStore.of(context, declared))
                 .ifPresent(holder -> requireEngineSupport(context, holder.deployment()));
@@ -143,7 +125,6 @@ abstract sealed class DeploymentExtension
     /** Adds the report to failures from other sources, such as another extension. Throws the error of a fault plan. */
     @Override
     public void afterEach(ExtensionContext context) {
-        ConstructorScope.discard(context); // Another extension can fail before beforeEach.
         Throwable failure = context.getExecutionException().orElse(null);
         if (failure != null) {
             FailureHandler.attachReport(failure, context);

@@ -9,7 +9,6 @@ import io.clusterjar.frameworks.SavedIndexes;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -26,7 +25,6 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     private final RedisDeployment deployment;
     private final ClientRecovery clients;
     private final RemovedSetUp removedSetUp;
-    private final Runnable unlockPorts;
     /** Whether the deployment may have changed since it started. */
     private boolean dirty;
 
@@ -48,13 +46,7 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         this.recoversClients = FrameworkDefaults.isEnabled(
                 ClientRecovery.PROPERTY,
                 context.getConfigurationParameter(ClientRecovery.PROPERTY).orElse(null));
-        this.unlockPorts = FallbackLocks.acquire(context, request.portNames(), declared.isShared());
-        try {
-            this.deployment = request.start(context);
-        } catch (RuntimeException | Error e) {
-            unlockPorts.run();
-            throw e;
-        }
+        this.deployment = request.start(context);
         this.dirty = !request.isIsolated() || deployment.engine() == NodeEngine.EXTERNAL;
         this.removedSetUp = new RemovedSetUp(deployment);
         this.clients = new ClientRecovery(deployment);
@@ -105,15 +97,8 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
      * @param requester the request of the test's class; another class may have started the deployment
      */
     Reservation reserve(ExtensionContext test, DeploymentRequest requester) {
-        List<String> lock = request.isAnnotated() ? List.of(request + " #" + System.identityHashCode(this)) : List.of();
-        Runnable unlock = FallbackLocks.acquire(test, lock, false);
-        try {
-            begin(test.getDisplayName(), test.getRequiredTestClass(), requester);
-        } catch (RuntimeException | Error e) {
-            unlock.run();
-            throw e;
-        }
-        return new Reservation(unlock);
+        begin(test.getDisplayName(), test.getRequiredTestClass(), requester);
+        return new Reservation();
     }
 
     private synchronized void begin(String test, Class<?> type, DeploymentRequest requester) {
@@ -160,20 +145,12 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
 
     @Override
     public void close() {
-        try {
-            request.close(deployment);
-        } finally {
-            unlockPorts.run();
-        }
+        request.close(deployment);
     }
 
     /** A test's reservation, released when JUnit closes the test's store. */
     final class Reservation implements ExtensionContext.Store.CloseableResource, AutoCloseable {
-        private final Runnable unlock;
-
-        private Reservation(Runnable unlock) {
-            this.unlock = unlock;
-        }
+        private Reservation() {}
 
         DeploymentHolder holder() {
             return DeploymentHolder.this;
@@ -182,7 +159,6 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         @Override
         public void close() {
             release();
-            unlock.run();
         }
     }
 }

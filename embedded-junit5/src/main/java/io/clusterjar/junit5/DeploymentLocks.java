@@ -8,12 +8,12 @@ import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
-/**
- * Provides resource locks that serialise tests which share a deployment or a fixed port. JUnit before 5.12 ignores this
- * class, and {@link FallbackLocks} takes its place.
- */
+/** Provides resource locks that serialise tests which share a deployment or a fixed port. */
 final class DeploymentLocks implements ResourceLocksProvider {
-    /** JUnit before 5.12 requires a key in every {@code @ResourceLock}. Tests only read this one, so it blocks none. */
+    /**
+     * A key that tests only read, so it blocks none. Without a key, an unsupported JUnit would fail in its discovery,
+     * before the extension can name the minimum version.
+     */
     static final String SHARED = "clusterjar";
 
     @Override

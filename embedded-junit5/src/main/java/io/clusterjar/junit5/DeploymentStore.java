@@ -2,12 +2,12 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.internal.FailedTests;
+import io.clusterjar.junit5.internal.JupiterVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -25,23 +25,17 @@ final class DeploymentStore {
      * test.
      */
     static Optional<DeploymentHolder> of(ExtensionContext context, Declaration declared) {
-        return of(context, ResourceScope.of(context), declared);
-    }
-
-    /** Same as {@link #of(ExtensionContext, Declaration)}, with the scope that owns the test's resources. */
-    static Optional<DeploymentHolder> of(ExtensionContext context, ResourceScope scope, Declaration declared) {
-        boolean isTest = isTest(context, scope);
+        boolean isTest = isTest(context);
         if (declared.isShared()) {
-            return Optional.of(isTest ? reserve(context, scope, declared) : outsideTests(context, declared));
+            return Optional.of(isTest ? reserve(context, declared) : outsideTests(context, declared));
         }
-        return isTest ? Optional.of(getOrStart(context, scope, declared)) : Optional.empty();
+        return isTest ? Optional.of(getOrStart(context, declared)) : Optional.empty();
     }
 
     /** Excludes template contexts, which outlive all their invocations. */
-    static boolean isTest(ExtensionContext context, ResourceScope scope) {
+    static boolean isTest(ExtensionContext context) {
         String id = context.getUniqueId();
-        return scope instanceof ConstructorScope
-                || (context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1));
+        return context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1);
     }
 
     /** Returns the running deployments, annotated ones first, without starting or reserving any. */
@@ -74,7 +68,7 @@ final class DeploymentStore {
                     DeploymentHolder.class,
                     () -> new DeploymentHolder(declared, owner));
         }
-        return getOrStart(owner, ResourceScope.of(owner), declared);
+        return getOrStart(owner, declared);
     }
 
     private static DeploymentHolder outsideTests(ExtensionContext context, Declaration declared) {
@@ -86,17 +80,17 @@ final class DeploymentStore {
         return holder;
     }
 
-    private static DeploymentHolder reserve(ExtensionContext test, ResourceScope scope, Declaration declared) {
+    private static DeploymentHolder reserve(ExtensionContext test, Declaration declared) {
         DeploymentHolder holder = start(declared);
-        return scope.getOrCompute(
+        return new ResourceScope(test).getOrCompute(
                         "lock of " + key(declared, declared.context()),
                         DeploymentHolder.Reservation.class,
                         () -> holder.reserve(test, declared.request()))
                 .holder();
     }
 
-    private static DeploymentHolder getOrStart(ExtensionContext owner, ResourceScope scope, Declaration declared) {
-        return scope.getOrCompute(
+    private static DeploymentHolder getOrStart(ExtensionContext owner, Declaration declared) {
+        return new ResourceScope(owner).getOrCompute(
                 declared.request().toString(), DeploymentHolder.class, () -> new DeploymentHolder(declared, owner));
     }
 
@@ -124,9 +118,7 @@ final class DeploymentStore {
 
     /** Uses the launcher session, because build tools execute each class separately within one session. */
     private static Store sessionStore(ExtensionContext context) {
-        if (!JupiterVersion.V5_13.isAvailable()) {
-            throw new ExtensionConfigurationException(JupiterVersion.V5_13.requiredBy("lifecycle=PER_RUN"));
-        }
+        JupiterVersion.V5_13.requireFor("lifecycle=PER_RUN");
         return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE);
     }
 

@@ -5,28 +5,26 @@ import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.JedisRecovery;
+import io.clusterjar.junit5.internal.Libraries;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLParameters;
-import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.providers.SentineledConnectionProvider;
 
-/** Creates Jedis 4 to 8 clients. Version-specific types are loaded only if they are present. */
+/** Creates Jedis 6 to 8 clients. Version-specific types are loaded only if they are present. */
 final class JedisClients implements ClientLibrary {
     /** Jedis' default. With less, a stall on a busy machine could cause a retry that executes a command twice. */
     private static final int TIMEOUT_MS = 2_000;
@@ -81,10 +79,7 @@ final class JedisClients implements ClientLibrary {
 
     private static Client unified(ClientRequest request) {
         if (request.usesSentinel()) {
-            if (isPresent("RedisSentinelClient")) {
-                return NewSentineled.create(request);
-            }
-            return isPresent("JedisSentineled") ? sentineled(request) : OldSentineled.create(request);
+            return isPresent("RedisSentinelClient") ? NewSentineled.create(request) : sentineled(request);
         }
         if (request.cluster()) {
             return isPresent("RedisClusterClient") ? NewCluster.create(request) : OldCluster.create(request);
@@ -106,7 +101,7 @@ final class JedisClients implements ClientLibrary {
 
     private static Client sentineled(ClientRequest request) {
         return construct(
-                "JedisSentineled", List.of(SentineledConnectionProvider.class), SentinelProvider.create(request));
+                "JedisSentineled", List.of(SentineledConnectionProvider.class), sentinelProvider(request));
     }
 
     /** Calls a constructor that Jedis 8 has removed. */
@@ -154,7 +149,7 @@ final class JedisClients implements ClientLibrary {
         return builder;
     }
 
-    @SuppressWarnings("deprecation") // Required for older Jedis versions.
+    @SuppressWarnings("deprecation") // The replacement, SslOptions, accepts no SSLContext.
     private static void configureTls(DefaultJedisClientConfig.Builder builder, Tls tls, boolean verifiesHostName) {
         SSLParameters parameters = new SSLParameters();
         parameters.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : "");
@@ -166,6 +161,15 @@ final class JedisClients implements ClientLibrary {
         pool.setMaxTotal(CONNECTIONS);
         pool.setJmxEnabled(false);
         return pool;
+    }
+
+    private static SentineledConnectionProvider sentinelProvider(ClientRequest request) {
+        MasterSuccessor successor = Objects.requireNonNull(request.successor());
+        JedisClientConfig config = configBuilder(request, request.login())
+                .hostAndPortMapper(address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
+                .build();
+        return new JedisSentinelProvider(
+                request.master(), config, pool(), addresses(request), sentinelConfig(request), successor);
     }
 
     private static final class OldCluster {
@@ -189,39 +193,13 @@ final class JedisClients implements ClientLibrary {
         }
     }
 
-    /** A class of its own, because Jedis before 4.4 has no Sentinel provider. */
-    private static final class SentinelProvider {
-        static SentineledConnectionProvider create(ClientRequest request) {
-            MasterSuccessor successor = Objects.requireNonNull(request.successor());
-            JedisClientConfig config = configBuilder(request, request.login())
-                    .hostAndPortMapper(
-                            address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
-                    .build();
-            return new JedisSentinelProvider(
-                    request.master(), config, pool(), addresses(request), sentinelConfig(request), successor);
-        }
-    }
-
-    private static final class OldSentineled {
-        @SuppressWarnings("deprecation")
-        static Client create(ClientRequest request) {
-            JedisClientConfig config = config(request);
-            JedisMasterProvider provider = new JedisMasterProvider(
-                    new JedisSentinelPool(request.master(), addresses(request), config, sentinelConfig(request)),
-                    Objects.requireNonNull(request.successor()),
-                    master -> new ConnectionPool(master, config, pool()));
-            Client client = construct("UnifiedJedis", List.of(ConnectionProvider.class), provider);
-            return new Client(client.value(), client.cleanup(), provider);
-        }
-    }
-
     private static final class NewSentineled {
         static Client create(ClientRequest request) {
             return withPools(RedisSentinelClient.builder()
                     .masterName(request.master())
                     .sentinels(addresses(request))
                     .clientConfig(config(request))
-                    .connectionProvider(SentinelProvider.create(request))
+                    .connectionProvider(sentinelProvider(request))
                     .build());
         }
     }

@@ -55,7 +55,7 @@ final class OtherResolvers {
         return false;
     }
 
-    /** Reads JUnit's registry, for which there is no API. Returns null before JUnit 5.9 and on the module path. */
+    /** Reads JUnit's registry, for which there is no API. Returns null on the module path. */
     private static @Nullable List<?> resolversOf(ExtensionContext context) {
         Reflected owner = new Reflected(context);
         if (!owner.hasField(REGISTRY) && owner.hasField("executableInvoker")) {

@@ -37,11 +37,11 @@ final class ParameterRequest {
 
     ParameterRequest(ParameterContext parameter, ExtensionContext context, Optional<Declaration> declared) {
         this.parameter = parameter;
-        this.scope = ResourceScope.of(parameter, context);
-        DeploymentHolder holder = declared.flatMap(declaration -> DeploymentStore.of(context, scope, declaration))
-                .orElseThrow(() -> error(missingReason(declared, scope)));
+        this.scope = new ResourceScope(context);
+        DeploymentHolder holder = declared.flatMap(declaration -> DeploymentStore.of(context, declaration))
+                .orElseThrow(() -> error(missingReason(declared)));
         this.deployment = holder.deployment();
-        this.sharedHolder = DeploymentStore.isTest(context, scope) ? null : holder;
+        this.sharedHolder = DeploymentStore.isTest(context) ? null : holder;
         if (sharedHolder != null && parameter.getDeclaringExecutable() instanceof Constructor) {
             holder.resetIfUsed(); // A per-class instance precedes the class's callbacks.
         }
@@ -52,22 +52,14 @@ final class ParameterRequest {
     /** @param source the declaration site, for messages */
     ParameterRequest(ParameterContext parameter, ExtensionContext context, RedisDeployment deployment, String source) {
         this.parameter = parameter;
-        this.scope = ResourceScope.of(parameter, context);
+        this.scope = new ResourceScope(context);
         this.deployment = deployment;
         this.source = source;
         this.sharedHolder = null;
         checkQualifiers();
     }
 
-    static String methodDeploymentInConstructor() {
-        return JupiterVersion.V5_12.requiredBy("Injecting the deployment of a test method into a constructor")
-                + "; declare the parameter on the test or on @BeforeEach";
-    }
-
-    private static String missingReason(Optional<Declaration> declared, ResourceScope scope) {
-        if (scope instanceof ConstructorScope) {
-            return "the class declares no deployment. " + methodDeploymentInConstructor();
-        }
+    private static String missingReason(Optional<Declaration> declared) {
         return declared.map(declaration -> "no deployment is running, because " + declaration.request()
                         + " starts one per test; declare the parameter on a test, @BeforeEach or @AfterEach")
                 .orElse("no deployment is declared; annotate the method or class with @RedisCluster, "

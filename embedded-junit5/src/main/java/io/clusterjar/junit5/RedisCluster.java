@@ -37,9 +37,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ExtendWith(AnnotationExtension.class)
+@ExtendWith(ClusterjarExtension.class)
 @ResourceLock(value = DeploymentLocks.SHARED, mode = ResourceAccessMode.READ, providers = DeploymentLocks.class)
-@SuppressWarnings("exports") // only JUnit instantiates the extension
+@SuppressWarnings("exports") // only JUnit instantiates the provider of the locks
 public @interface RedisCluster {
     /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;

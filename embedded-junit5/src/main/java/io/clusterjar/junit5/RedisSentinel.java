@@ -36,9 +36,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ExtendWith(AnnotationExtension.class)
+@ExtendWith(ClusterjarExtension.class)
 @ResourceLock(value = DeploymentLocks.SHARED, mode = ResourceAccessMode.READ, providers = DeploymentLocks.class)
-@SuppressWarnings("exports") // only JUnit instantiates the extension
+@SuppressWarnings("exports") // only JUnit instantiates the provider of the locks
 public @interface RedisSentinel {
     /** The master names. One master is started for each name. */
     String[] masters() default {"mymaster"};

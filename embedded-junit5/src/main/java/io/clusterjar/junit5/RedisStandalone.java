@@ -37,9 +37,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ExtendWith(AnnotationExtension.class)
+@ExtendWith(ClusterjarExtension.class)
 @ResourceLock(value = DeploymentLocks.SHARED, mode = ResourceAccessMode.READ, providers = DeploymentLocks.class)
-@SuppressWarnings("exports") // only JUnit instantiates the extension
+@SuppressWarnings("exports") // only JUnit instantiates the provider of the locks
 public @interface RedisStandalone {
     /** The number of replicas per master, at least 0. */
     int replicas() default 0;

@@ -83,7 +83,7 @@ final class RedissonClients implements ClientLibrary {
         }
     }
 
-    @SuppressWarnings("deprecation") // Required for older Redisson versions.
+    @SuppressWarnings("deprecation") // Redisson 3 lacks the replacements.
     private static <T extends BaseConfig<T>> T configure(T servers, ClientRequest request) {
         servers.setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setRetryAttempts(ATTEMPTS);
         if (request.login().user() != null) {
@@ -101,11 +101,7 @@ final class RedissonClients implements ClientLibrary {
                     .setSslKeystorePassword(password);
         }
         if (!request.verifiesHostName()) {
-            if (Libraries.hasClass(Config.class, "org.redisson.config.SslVerificationMode")) {
-                servers.setSslVerificationMode(SslVerificationMode.CA_ONLY);
-            } else {
-                servers.setSslEnableEndpointIdentification(false); // The trust store still verifies the chain.
-            }
+            servers.setSslVerificationMode(SslVerificationMode.CA_ONLY);
         }
         return servers;
     }

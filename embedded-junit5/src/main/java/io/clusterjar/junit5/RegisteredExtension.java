@@ -7,6 +7,7 @@ import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
+import io.clusterjar.junit5.internal.JupiterVersion;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     final D deployment() {
         List<D> all = List.copyOf(running);
         if (all.size() == 1) {
-            return all.get(0);
+            return all.getFirst();
         }
         throw new IllegalStateException(
                 all.isEmpty()
@@ -60,7 +61,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         if (context.getTestMethod().isEmpty()) {
             Registrations.add(this, context);
         }
-        super.preConstructTestInstance(instance, context);
+        prepareConstructor(instance.getTestClass(), context);
     }
 
     @Override
@@ -84,7 +85,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     @Override
     boolean resolvesParameters(ExtensionContext context) {
         List<Registration> resolvers = Registrations.resolvers(context);
-        return !resolvers.isEmpty() && resolvers.get(0).extension() == this;
+        return !resolvers.isEmpty() && resolvers.getFirst().extension() == this;
     }
 
     @Override
@@ -101,6 +102,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     final DeploymentRequest request(ExtensionContext context) {
+        JupiterVersion.requireSupported();
         String name = getClass().getSimpleName() + " " + name(context);
         return new DeploymentRequest(name, lifecycle, this::start, running::remove, null);
     }

@@ -19,7 +19,7 @@ final class Registrations {
     static void add(RegisteredExtension<?> extension, ExtensionContext context) {
         if (of(extension, context).isEmpty()) {
             Declaration declared = new Declaration(extension.request(context), context);
-            ResourceScope.of(context)
+            new ResourceScope(context)
                     .getOrCompute(KEY, Registered.class, Registered::new)
                     .all()
                     .add(new Registration(extension, declared));
@@ -60,8 +60,7 @@ final class Registrations {
      */
     static boolean resolvesAnnotated(DeploymentExtension extension, ExtensionContext context) {
         return resolvers(context).isEmpty()
-                && ResourceScope.of(context).getOrCompute("resolver", Class.class, extension::getClass)
-                        == extension.getClass();
+                && new ResourceScope(context).getOrCompute("resolver", DeploymentExtension.class, () -> extension) == extension;
     }
 
     private static List<Registration> registeredAt(ExtensionContext context) {

@@ -10,23 +10,17 @@ import io.clusterjar.simulation.SeedResult;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.jupiter.api.extension.TestWatcher;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs one seed: starts the cluster, resolves parameters, runs the method in the simulation and reports a failure. */
-final class SeedRunner implements ParameterResolver, BeforeEachCallback, InvocationInterceptor, TestWatcher {
+final class SeedRunner implements ParameterResolver, InvocationInterceptor {
     private final SeedInvocation seed;
     private final SimulationRequest request;
-    private final List<ParameterContext> resolved = new ArrayList<>();
     /** The resources of the current shrinking run. */
     private final List<AutoCloseable> shrinkingResources = new ArrayList<>();
     /** The current shrinking run, or null during the original run. */
@@ -45,43 +39,16 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        boolean isSupported = SimulatedParameters.supports(parameter);
-        if (isSupported
-                && ResourceScope.of(parameter, context) instanceof ConstructorScope
-                && DeploymentAnnotations.find(context).isPresent()) {
-            throw new ExtensionConfigurationException(ParameterRequest.methodDeploymentInConstructor());
-        }
-        return isSupported;
-    }
-
-    @Override
-    public void beforeEach(ExtensionContext context) {
-        ConstructorScope.handOver(context);
-    }
-
-    @Override
-    public void testDisabled(ExtensionContext context, Optional<String> reason) {
-        ConstructorScope.discard(context);
-    }
-
-    @Override
-    public void testAborted(ExtensionContext context, Throwable cause) {
-        ConstructorScope.discard(context);
-    }
-
-    @Override
-    public void testFailed(ExtensionContext context, Throwable cause) {
-        ConstructorScope.discard(context);
+        return SimulatedParameters.supports(parameter);
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        RunResource resource = runResource(ResourceScope.of(parameter, context), context);
+        RunResource resource = runResource(context);
         Run current = shrinking;
         if (current != null) {
             return SimulatedParameters.resolve(parameter, context, current, request.toString(), shrinkingResources);
         }
-        resolved.add(parameter);
         return SimulatedParameters.resolve(
                 parameter, context, resource.prepared.run(), request.toString(), resource.closeables);
     }
@@ -90,7 +57,7 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
     public void interceptTestTemplateMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        PreparedRun prepared = runResource(ResourceScope.of(context), context).prepared;
+        PreparedRun prepared = runResource(context).prepared;
         SeedResult result =
                 prepared.play(run -> run.thread(method.getExecutable().getName(), () -> {
                     try {
@@ -117,11 +84,12 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
         }
     }
 
+    /** Calls the test method with the parameters of a shrinking run. */
     private void rerun(
             Run run, Throwable original, ReflectiveInvocationContext<Method> method, ExtensionContext context) {
         shrinking = run;
         try {
-            invokeAgain(method, context);
+            context.getExecutableInvoker().invoke(method.getExecutable(), context.getRequiredTestInstance());
         } catch (Exception | AssertionError e) {
             if (SeedShrinker.isSameFailure(original, e, method.getExecutable())) {
                 throw e;
@@ -129,30 +97,14 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
         }
     }
 
-    /** Calls the test method with parameters of the current shrinking run. */
-    private void invokeAgain(ReflectiveInvocationContext<Method> method, ExtensionContext context) {
-        if (JupiterVersion.V5_12.isAvailable()) {
-            context.getExecutableInvoker().invoke(method.getExecutable(), context.getRequiredTestInstance());
-            return;
-        }
-        // Earlier versions have no invoker, or one that ignores the extensions of a template invocation.
-        Object[] arguments = method.getArguments().toArray();
-        for (ParameterContext parameter : resolved) {
-            if (parameter.getDeclaringExecutable().equals(method.getExecutable())) {
-                arguments[parameter.getIndex()] = resolveParameter(parameter, context);
-            }
-        }
-        ReflectionSupport.invokeMethod(method.getExecutable(), context.getRequiredTestInstance(), arguments);
-    }
-
-    private RunResource runResource(ResourceScope scope, ExtensionContext context) {
-        return scope.getOrCompute(
+    private RunResource runResource(ExtensionContext context) {
+        return new ResourceScope(context).getOrCompute(
                 "simulation run",
                 RunResource.class,
                 () -> new RunResource(seed.prepare(request.simulation(), context)));
     }
 
-    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes nothing else
     private static final class RunResource implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         private final PreparedRun prepared;
         private final List<AutoCloseable> closeables = new ArrayList<>();

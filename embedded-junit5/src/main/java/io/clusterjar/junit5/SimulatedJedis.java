@@ -4,6 +4,8 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.frameworks.RedisLibrary;
+import io.clusterjar.junit5.internal.Libraries;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import java.time.Duration;
@@ -39,7 +41,7 @@ import redis.clients.jedis.RedisClusterClient;
  *
  * <h2>Limits</h2>
  *
- * Cluster clients require Jedis 4.4.8 or later, and {@code RedisClusterClient} requires Jedis 7.2.
+ * Requires Jedis 6.0 or later. {@code RedisClusterClient} requires Jedis 7.2.
  *
  * <p>A pipeline across several nodes uses its own threads, which the simulation rejects; pass a same-thread executor to
  * {@code pipelined(ExecutorService)}. Client-side caching, token-based authentication and failover between deployments
@@ -59,9 +61,6 @@ public final class SimulatedJedis {
     private static final Duration MAX_DURATION = Duration.ofDays(50 * 365);
 
     private static final String DEFAULT_NAME = "jedis";
-
-    /** Earlier versions cannot create a cluster provider without a real connection. */
-    private static final String CLUSTER_MINIMUM = "4.4.8";
 
     private final EmbeddedCluster cluster;
     private final ClientView view;
@@ -95,8 +94,13 @@ public final class SimulatedJedis {
         return in(run.cluster()).jedis(node);
     }
 
-    /** Returns a factory for a virtual-time cluster, with Jedis' defaults and the cluster's password. */
+    /**
+     * Returns a factory for a virtual-time cluster, with Jedis' defaults and the cluster's password.
+     *
+     * @throws IllegalStateException if Jedis is older than 6.0
+     */
     public static SimulatedJedis in(EmbeddedCluster cluster) {
+        RedisLibrary.JEDIS.requireSupported(Jedis.class);
         DefaultJedisClientConfig.Builder defaults = DefaultJedisClientConfig.builder();
         if (!cluster.username().isEmpty()) {
             defaults.user(cluster.username());
@@ -181,17 +185,9 @@ public final class SimulatedJedis {
                 .build();
     }
 
-    /**
-     * Creates a legacy {@code JedisCluster} client, which loads the slot map immediately.
-     *
-     * @throws IllegalStateException if Jedis is older than 4.4.8
-     */
+    /** Creates a legacy {@code JedisCluster} client, which loads the slot map immediately. */
     @SuppressWarnings("deprecation")
     public JedisCluster jedisCluster() {
-        if (Libraries.isOlderThan(CLUSTER_MINIMUM, Jedis.class)) {
-            throw new IllegalStateException(
-                    Libraries.requirement("A simulated cluster client", "Jedis", CLUSTER_MINIMUM, Jedis.class));
-        }
         VirtualClusterProvider provider = provider();
         if (!Libraries.hasClass(Jedis.class, "redis.clients.jedis.JedisCluster$Builder")) {
             return executor(provider).newClientWithoutBuilder();

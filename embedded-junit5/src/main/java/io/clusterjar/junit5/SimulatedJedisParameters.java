@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.junit5.internal.Libraries;
 import io.clusterjar.simulation.Run;
 
 /** Resolves Jedis parameters of simulated tests. Loaded only when a test has one. */

@@ -60,6 +60,7 @@ final class SimulatedParameters {
                     + "RedisClusterClient, JedisCluster and Jedis; use @RedisCluster to run other clients in "
                     + "real time");
         }
+        ClientParameters.requireSupported(request);
         try {
             AutoCloseable jedis = SimulatedJedisParameters.resolve(request, run);
             closeables.add(jedis);

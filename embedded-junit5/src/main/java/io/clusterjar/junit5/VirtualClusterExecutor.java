@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.frameworks.RedisLibrary;
 import io.clusterjar.frameworks.recovery.Reflected;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ final class VirtualClusterExecutor extends ClusterCommandExecutor {
         } catch (IllegalStateException e) {
             client.close();
             throw new IllegalStateException(
-                    "Failed to set the executor of " + Libraries.describe("Jedis", JedisCluster.class), e);
+                    "Failed to set the executor of " + RedisLibrary.JEDIS.describe(JedisCluster.class), e);
         }
         return client;
     }

@@ -1,6 +1,6 @@
 /**
  * JUnit annotations and extensions that start a Redis deployment and inject nodes and clients as parameters. Requires
- * JUnit 5.8 or later, including JUnit 6.
+ * JUnit 5.12 or later, including JUnit 6.
  *
  * <pre>{@code
  * @RedisCluster(masters = 3, replicas = 1)
@@ -96,13 +96,10 @@
  * parameter of {@code @BeforeAll} provide the address. Such a test passes if it sends a request to the deployment, and
  * has no injected client.
  *
- * <h2>Older versions of JUnit</h2>
+ * <h2>The module path</h2>
  *
- * Before JUnit 5.12, a parallel test that shares a deployment blocks its thread until its turn, and fails after 10
- * minutes behind one other test.
- *
- * <p>On JUnit 5.8 and on the module path, a parameter that another extension supplies is recognised only if it is a
- * {@code @Mock}, a node or the first argument of a parameterized test.
+ * On the module path, a parameter that another extension supplies is recognised only if it is a {@code @Mock}, a node
+ * or the first argument of a parameterized test.
  */
 @NullMarked
 package io.clusterjar.junit5;

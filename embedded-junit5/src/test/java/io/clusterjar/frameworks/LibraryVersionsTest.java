@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a project with the minimum library versions and the later ones in docs/reference/supported-versions.md. */
+/** Runs a project with the minimum library versions and the newest ones in docs/reference/supported-versions.md. */
 @Tag("slow")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
 class LibraryVersionsTest {
@@ -29,6 +29,7 @@ class LibraryVersionsTest {
 
     /** A new project gets these versions. The build itself uses JUnit 5. */
     @Test
+    @Tag("long")
     void shouldWorkWithTheNewestVersions() throws Exception {
         SnippetProject.named(
                         "library-versions",
@@ -36,23 +37,10 @@ class LibraryVersionsTest {
                         "-Dplatform.version=6.1.3",
                         "-Djedis.version=8.0.2",
                         "-Dlettuce.version=7.9.0.RELEASE",
-                        "-Dredisson.version=4.9.0")
-                .verify(directory, ONE_TEST_PER_CLASS);
-    }
-
-    /** These versions take the code paths between those of the oldest and the current versions. */
-    @Test
-    @Tag("long")
-    void shouldWorkWithVersionsInBetween() throws Exception {
-        SnippetProject.named(
-                        "library-versions",
-                        "-Djupiter.version=5.11.4",
-                        "-Dplatform.version=1.11.4",
-                        "-Djedis.version=5.0.2",
-                        "-Dlettuce.version=6.2.7.RELEASE",
-                        "-Dredisson.version=3.52.0",
-                        "-Dagrona.version=1.23.1",
-                        "-Djctools.version=3.3.0")
+                        "-Dredisson.version=4.9.0",
+                        "-Dassertj.version=3.27.7",
+                        "-Dagrona.version=2.7.2",
+                        "-Djctools.version=4.0.7")
                 .verify(directory, ONE_TEST_PER_CLASS);
     }
 }

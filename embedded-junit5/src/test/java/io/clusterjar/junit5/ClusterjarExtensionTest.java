@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.UnifiedJedis;
 
-/** The public extension beside the one that an annotation registers. */
+/** The extension, registered by an annotation, by its class and as an instance. */
 @RedisStandalone
 @ExtendWith(ClusterjarExtension.class)
 class ClusterjarExtensionTest {
+    @RegisterExtension
+    static final ClusterjarExtension INSTANCE = new ClusterjarExtension();
+
     private final EmbeddedRedis constructed;
 
     ClusterjarExtensionTest(EmbeddedRedis redis) {
@@ -18,7 +22,7 @@ class ClusterjarExtensionTest {
     }
 
     @RepeatedTest(2)
-    void shouldResolveEachParameterOnceWhenBothAreRegistered(EmbeddedRedis redis, UnifiedJedis jedis) {
+    void shouldResolveEachParameterOnceWhenItIsRegisteredSeveralTimes(EmbeddedRedis redis, UnifiedJedis jedis) {
         assertThat(redis).isSameAs(constructed);
         assertThat(jedis.incr("visits")).isOne();
     }

@@ -18,10 +18,16 @@ final class IsolatedRunner {
      * @param excludedJars name prefixes of the jars to omit from the class path
      */
     static List<?> run(Class<?> runner, Class<?> type, String... excludedJars) throws Exception {
-        URL[] urls = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        return run(runner, type, List.of(), excludedJars);
+    }
+
+    /** Also adds jars to the class path. */
+    static List<?> run(Class<?> runner, Class<?> type, List<Path> addedJars, String... excludedJars) throws Exception {
+        Stream<Path> remaining = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(path -> Stream.of(excludedJars)
-                        .noneMatch(jar -> path.getFileName().toString().startsWith(jar)))
+                        .noneMatch(jar -> path.getFileName().toString().startsWith(jar)));
+        URL[] urls = Stream.concat(addedJars.stream(), remaining)
                 .map(IsolatedRunner::url)
                 .toArray(URL[]::new);
         Thread thread = Thread.currentThread();

@@ -41,6 +41,7 @@ public final class SeedInvocation implements TestTemplateInvocationContext {
      */
     public static Stream<TestTemplateInvocationContext> all(
             SimulationRequest request, ExtensionContext context, Function<SeedInvocation, Extension> runner) {
+        JupiterVersion.requireSupported();
         Optional<String> line = SimulatedSeeds.setting(context, SimulatedSeeds.REPLAY_PARAMETER);
         if (line.isPresent()) {
             String replayLine = line.get();

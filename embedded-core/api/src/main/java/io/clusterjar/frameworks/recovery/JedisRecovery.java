@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Recovers a pool of Jedis 3.8 or later, or a client that has pools. Jedis does not test a connection when it borrows
- * one, so this discards the idle ones. It also reloads the slots or the master.
+ * Recovers a pool of Jedis, or a client that has pools. Jedis does not test a connection when it borrows one, so this
+ * discards the idle ones. It also reloads the slots or the master.
  */
 public final class JedisRecovery implements RecoverableClient {
     private final Reflected client;
@@ -52,11 +52,11 @@ public final class JedisRecovery implements RecoverableClient {
     }
 
     private Reflected source() {
-        return client.isA("Pool") ? client : client.field("provider", "connectionHandler");
+        return client.isA("Pool") ? client : client.field("provider");
     }
 
     private static boolean isCluster(Reflected source) {
-        return source.isA("ClusterConnectionProvider") || source.isA("JedisClusterConnectionHandler");
+        return source.isA("ClusterConnectionProvider");
     }
 
     private static Reflected poolOf(Reflected source) {
@@ -64,7 +64,7 @@ public final class JedisRecovery implements RecoverableClient {
     }
 
     private static void clear(Reflected pool) {
-        (pool.hasField("internalPool") ? pool.field("internalPool") : pool).call("clear");
+        pool.call("clear");
     }
 
     /** A listener sleeps for five seconds after a disconnect, and would miss a failover in the next test. */
@@ -74,7 +74,7 @@ public final class JedisRecovery implements RecoverableClient {
         Set<Object> sentinels = new LinkedHashSet<>();
         old.forEach(listener -> sentinels.add(addressOf(listener).as(Object.class)));
         Reflected master = source.isA("Pool")
-                ? source.call("initSentinels", sentinels, old.get(0).field("masterName"))
+                ? source.call("initSentinels", sentinels, old.getFirst().field("masterName"))
                 : source.call("initSentinels", sentinels);
         for (Reflected listener : listeners.elements()) { // A listener ignores a shutdown that precedes its start.
             Polling.until(

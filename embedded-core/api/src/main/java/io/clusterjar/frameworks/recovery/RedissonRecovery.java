@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Recovers a Redisson client, version 3.21 or later. It runs the topology scan early, and waits until Redisson has
- * reconnected and subscribed again.
+ * Recovers a Redisson client. It runs the topology scan early, and waits until Redisson has reconnected and
+ * subscribed again.
  */
 public final class RedissonRecovery implements RecoverableClient {
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
@@ -104,12 +104,7 @@ public final class RedissonRecovery implements RecoverableClient {
     /** Starts the scheduled scan unless it is running, and waits until it has scheduled the next. */
     private void scan() {
         Reflected scheduled = manager().field("monitorFuture");
-        if (scheduled.value() instanceof Future<?> future) { // Older versions use an executor instead of a timer.
-            Reflected task = scheduled.field("task");
-            if (future.cancel(false)) {
-                task.as(Runnable.class).run();
-            }
-        } else if (scheduled.call("cancel").isTrue()) {
+        if (scheduled.call("cancel").isTrue()) {
             scheduled.call("task").call("run", scheduled);
         }
         Polling.until(
@@ -193,11 +188,8 @@ public final class RedissonRecovery implements RecoverableClient {
                     .forEach(nodes::add);
         }
         return nodes.stream()
-                .flatMap(node -> node.hasField("allConnections")
-                        ? Stream.of(node.field("allConnections"), node.field("allSubscribeConnections"))
-                        : Stream.of(node.field("connectionsHolder"), node.field("pubSubConnectionsHolder"))
-                                .map(holder -> holder.field("allConnections")))
-                .flatMap(all -> all.elements().stream())
+                .flatMap(node -> Stream.of(node.field("connectionsHolder"), node.field("pubSubConnectionsHolder")))
+                .flatMap(holder -> holder.field("allConnections").elements().stream())
                 .filter(connection -> !connection.call("isClosed").isTrue())
                 .toList();
     }

@@ -66,7 +66,7 @@ public final class LettuceResources {
         Class<?> writer = Class.forName(EXPIRY_WRITER, false, type.getClassLoader());
         if (Arrays.stream(writer.getDeclaredFields()).noneMatch(field -> field.getType() == timerType)) {
             throw new IllegalStateException(
-                    "Timeouts on the cluster clock require Lettuce 6.3.2 or later, but found " + describe(type));
+                    "clusterjar requires Lettuce 6.6 or later, but the class path has " + describe(type));
         }
     }
 

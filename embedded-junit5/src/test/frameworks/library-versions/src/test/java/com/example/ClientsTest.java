@@ -21,7 +21,6 @@ import io.lettuce.core.api.sync.RedisStringCommands;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -142,23 +141,12 @@ class ClientsTest {
             UnifiedJedis jedis, RedisStringCommands<String, String> lettuce, RedissonClient redisson) {
         return List.of(
                 new Client(jedis::set, jedis::get),
-                new Client((key, value) -> set(lettuce, key, value), lettuce::get),
+                new Client(lettuce::set, lettuce::get),
                 new Client(
                         (key, value) ->
                                 redisson.getBucket(key, StringCodec.INSTANCE).set(value),
                         key -> redisson.<String>getBucket(key, StringCodec.INSTANCE)
                                 .get()));
-    }
-
-    private static void set(RedisStringCommands<String, String> lettuce, String key, String value) {
-        try {
-            lettuce.set(key, value);
-        } catch (CancellationException e) {
-            if (!"6.1.0.RELEASE".equals(RedisCommands.class.getPackage().getImplementationVersion())) {
-                throw e;
-            }
-            lettuce.set(key, value); // Before 6.1.4, Lettuce cancels the commands of a node that leaves the topology.
-        }
     }
 
     private static void store(RedisDeployment deployment, List<Client> clients) {

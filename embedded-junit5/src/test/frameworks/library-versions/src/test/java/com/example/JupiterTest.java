@@ -19,11 +19,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.UnifiedJedis;
 
-/** The parts of the extension that work differently before JUnit 5.12. */
+/** The parts of the extension that depend most on JUnit's own behaviour. */
 class JupiterTest {
-    private static final String FOUND =
-            "but the class path has JUnit " + Test.class.getPackage().getImplementationVersion();
-
     /** Below the ephemeral ports of every system, so that no outgoing connection has it. */
     private static final int PORT = 17_461;
 
@@ -123,24 +120,27 @@ class JupiterTest {
         void hasItsOwn() {}
     }
 
+    @Test
+    void shouldGiveAConstructorTheDeploymentOfItsMethod() {
+        assertThat(Cases.run(Map.of(), OverriddenCase.class)).isEqualTo(Cases.passing(1));
+    }
+
     @RedisStandalone(lifecycle = DeploymentLifecycle.PER_RUN)
     static class PerRunCase extends SharedCase {}
 
     @Test
-    void shouldRunAFeatureOrNameTheVersionThatItNeeds() {
-        if (!Test.class.getPackage().getImplementationVersion().startsWith("5.")) {
-            assertThat(Cases.run(Map.of(), OverriddenCase.class, PerRunCase.class))
-                    .isEqualTo(Cases.passing(9));
-            return;
+    void shouldShareADeploymentInARunOrNameTheVersionThatItNeeds() {
+        String version = Test.class.getPackage().getImplementationVersion();
+        Cases result = Cases.run(Map.of(), PerRunCase.class);
+
+        if (version.startsWith("5.12.")) {
+            assertThat(result.failures())
+                    .singleElement()
+                    .asString()
+                    .contains("lifecycle=PER_RUN requires JUnit 5.13 or later, but the class path has JUnit " + version);
+        } else {
+            assertThat(result).isEqualTo(Cases.passing(8));
         }
-        assertThat(Cases.run(Map.of(), OverriddenCase.class).failures())
-                .singleElement()
-                .asString()
-                .contains("into a constructor requires JUnit 5.12 or later, " + FOUND);
-        assertThat(Cases.run(Map.of(), PerRunCase.class).failures())
-                .singleElement()
-                .asString()
-                .contains("lifecycle=PER_RUN requires JUnit 5.13 or later, " + FOUND);
     }
 
     @RedisStandalone

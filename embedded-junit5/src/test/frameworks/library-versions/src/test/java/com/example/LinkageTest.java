@@ -3,9 +3,10 @@ package com.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -42,8 +43,8 @@ class LinkageTest {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(jar.entries())) {
                 if (entry.getName().matches("io/clusterjar/.*\\.class")) {
-                    try (var in = new DataInputStream(new BufferedInputStream(jar.getInputStream(entry)))) {
-                        calls.addAll(libraryCalls(in));
+                    try (var in = jar.getInputStream(entry)) {
+                        calls.addAll(libraryCalls(in.readAllBytes()));
                     }
                 }
             }
@@ -81,33 +82,18 @@ class LinkageTest {
                         .equals(call.descriptor);
     }
 
-    /** Reads the method references of a constant pool (JVM specification, section 4.4). */
-    private static List<Call> libraryCalls(DataInputStream in) throws IOException {
-        in.skipNBytes(8);
-        int count = in.readUnsignedShort();
-        String[] texts = new String[count];
-        int[][] links = new int[count][];
-        List<int[]> methods = new ArrayList<>();
-        for (int i = 1; i < count; i++) {
-            int tag = in.readUnsignedByte();
-            switch (tag) {
-                case 1 -> texts[i] = in.readUTF();
-                case 7, 8, 16, 19, 20 -> links[i] = new int[] {in.readUnsignedShort()};
-                case 15 -> in.skipNBytes(3);
-                case 5, 6 -> {
-                    in.skipNBytes(8);
-                    i++;
-                }
-                default -> links[i] = new int[] {in.readUnsignedShort(), in.readUnsignedShort()};
-            }
-            if (tag == 10 || tag == 11) {
-                methods.add(links[i]);
+    private static List<Call> libraryCalls(byte[] classFile) {
+        List<Call> calls = new ArrayList<>();
+        for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
+            if (entry instanceof MemberRefEntry method
+                    && !(entry instanceof FieldRefEntry)
+                    && LIBRARIES.stream().anyMatch(method.owner().asInternalName()::startsWith)) {
+                calls.add(new Call(
+                        method.owner().asInternalName(),
+                        method.name().stringValue(),
+                        method.type().stringValue()));
             }
         }
-        return methods.stream()
-                .map(method ->
-                        new Call(texts[links[method[0]][0]], texts[links[method[1]][0]], texts[links[method[1]][1]]))
-                .filter(call -> LIBRARIES.stream().anyMatch(call.owner::startsWith))
-                .toList();
+        return calls;
     }
 }

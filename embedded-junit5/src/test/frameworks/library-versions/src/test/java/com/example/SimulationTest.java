@@ -50,17 +50,8 @@ class SimulationTest {
     }
 
     @Test
-    void shouldSimulateAClusterClientOrNameTheMinimum() {
-        Cases result = Cases.run(Map.of(), ClusterCase.class);
-
-        if (Jedis.class.getResource("Jedis.class").toString().contains("jedis-4.0.0.jar")) {
-            assertThat(result.failures())
-                    .singleElement()
-                    .asString()
-                    .contains("requires Jedis 4.4.8 or later, but the class path has Jedis 4.0.0");
-        } else {
-            assertThat(result).isEqualTo(Cases.passing(1));
-        }
+    void shouldSimulateAClusterClient() {
+        assertThat(Cases.run(Map.of(), ClusterCase.class)).isEqualTo(Cases.passing(1));
     }
 
     static class FailingCase {
