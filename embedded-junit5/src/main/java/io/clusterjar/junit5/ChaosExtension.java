@@ -75,7 +75,7 @@ final class ChaosExtension implements InvocationInterceptor, AfterTestExecutionC
         try {
             ChaosSpec spec =
                     DeclaredChaos.spec(declared.faults(), declared.seed(), declared.duration(), declared.speed());
-            Chaos chaos = running.get(0).deployment().chaos(spec);
+            Chaos chaos = running.getFirst().deployment().chaos(spec);
             context.getStore(NAMESPACE).put(context.getUniqueId(), new Started(chaos));
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException("@RedisChaos: " + e.getMessage(), e);

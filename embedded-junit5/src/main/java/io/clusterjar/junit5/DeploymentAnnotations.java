@@ -135,7 +135,7 @@ final class DeploymentAnnotations {
             throw new ExtensionConfigurationException(site + " declares more than one deployment: "
                     + found.stream().map(DeploymentAnnotations::text).toList() + "; keep only one");
         }
-        return found.isEmpty() ? Optional.empty() : Optional.of(request(found.get(0), site));
+        return found.isEmpty() ? Optional.empty() : Optional.of(request(found.getFirst(), site));
     }
 
     static DeploymentRequest request(Annotation annotation, String site) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SequencedSet;
 import javax.net.ssl.SSLParameters;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -117,11 +117,11 @@ final class JedisClients implements ClientLibrary {
     }
 
     private static HostAndPort firstAddress(ClientRequest request) {
-        return addresses(request).iterator().next();
+        return addresses(request).getFirst();
     }
 
-    private static Set<HostAndPort> addresses(ClientRequest request) {
-        Set<HostAndPort> nodes = new LinkedHashSet<>();
+    private static SequencedSet<HostAndPort> addresses(ClientRequest request) {
+        SequencedSet<HostAndPort> nodes = new LinkedHashSet<>();
         for (SeedAddress address : request.addresses()) {
             nodes.add(new HostAndPort(address.host(), address.port()));
         }

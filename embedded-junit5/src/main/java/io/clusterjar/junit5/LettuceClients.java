@@ -170,7 +170,7 @@ final class LettuceClients implements ClientLibrary {
 
     private static RedisURI target(ClientRequest request) {
         if (!request.usesSentinel()) {
-            return uri(request.addresses().get(0), request.login(), request);
+            return uri(request.addresses().getFirst(), request.login(), request);
         }
         RedisURI.Builder builder = RedisURI.builder()
                 .withSentinelMasterId(request.master())

@@ -222,7 +222,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         }
         return replicas == null || replicas.isEmpty()
                 ? getConnectionFromSlot(slot)
-                : replicas.get(0).getResource();
+                : replicas.getFirst().getResource();
     }
 
     /** Jedis 8 selects nodes for keyless commands from this map and from that of the masters. */

@@ -36,8 +36,8 @@ public record ConnectionInfo(
                         ? (view == null ? deployment.addresses() : view.addresses()).stream()
                         : Stream.of(
                                 view == null
-                                        ? endpoints.get(0).address()
-                                        : endpoints.get(0).addressIn(view)));
+                                        ? endpoints.getFirst().address()
+                                        : endpoints.getFirst().addressIn(view)));
         ClientCredentials credentials = ClientCredentials.of(deployment.username(), deployment.password());
         if (mode != DeploymentMode.SENTINEL) {
             return new ConnectionInfo(mode, seeds, credentials, List.of(), List.of(), ClientCredentials.of(null, null));
@@ -69,7 +69,7 @@ public record ConnectionInfo(
 
     /** Returns the master that a Sentinel client asks for by default. */
     public String masterName() {
-        return masterNames.get(0);
+        return masterNames.getFirst();
     }
 
     /** Returns the addresses that a client of this topology is configured with: the sentinels, or else the seeds. */

@@ -117,7 +117,7 @@ record DeploymentOption<T>(
     /** A single port is the first of consecutive ports. */
     private static void setPorts(DeploymentBuilder<?> builder, List<Integer> ports) {
         if (ports.size() == 1) {
-            builder.port(ports.get(0));
+            builder.port(ports.getFirst());
         } else {
             builder.ports(ports.stream().mapToInt(Integer::intValue).toArray());
         }

@@ -141,7 +141,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
                 sections.add(
                         calls.isPresent() && !subject.plan.isEmpty()
                                 ? DeploymentSummary.effectiveSteps(subject.plan.subList(0, subject.begunSteps))
-                                : faults.get(0));
+                                : faults.getFirst());
             }
             calls.ifPresent(sections::add);
             unabridged.addAll(notes);

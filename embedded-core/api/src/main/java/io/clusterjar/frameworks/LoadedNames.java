@@ -77,7 +77,7 @@ public final class LoadedNames {
     }
 
     private static ImportedFiles ofSentinels(RedisDeployment deployment) {
-        Server sentinel = Handles.deployment(deployment).topology().sentinels().get(0);
+        Server sentinel = Handles.deployment(deployment).topology().sentinels().getFirst();
         return sentinel.managedNode().definition().config().imported();
     }
 

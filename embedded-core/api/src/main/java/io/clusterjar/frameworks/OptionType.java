@@ -103,6 +103,6 @@ public interface OptionType<T> {
         if (list(raw).size() != 1) {
             throw new IllegalArgumentException(label + "=" + list(raw) + " must contain at most one " + noun);
         }
-        return list(raw).get(0);
+        return list(raw).getFirst();
     }
 }

@@ -55,13 +55,12 @@ public final class FailureReports {
     }
 
     private static AssertionError copy(Throwable failure, @Nullable String message) {
-        AssertionError copy = failure instanceof AssertionFailedError compared
-                        && compared.isExpectedDefined()
-                        && compared.isActualDefined()
-                ? new AssertionFailedError(message, compared.getExpected(), compared.getActual(), failure.getCause())
-                : failure instanceof AssertionFailedError
-                        ? new AssertionFailedError(message, failure.getCause())
-                        : new AssertionError(message, failure.getCause());
+        AssertionError copy = switch (failure) {
+            case AssertionFailedError compared when compared.isExpectedDefined() && compared.isActualDefined() ->
+                new AssertionFailedError(message, compared.getExpected(), compared.getActual(), failure.getCause());
+            case AssertionFailedError _ -> new AssertionFailedError(message, failure.getCause());
+            default -> new AssertionError(message, failure.getCause());
+        };
         return InlineState.withTraceOf(failure, copy);
     }
 }

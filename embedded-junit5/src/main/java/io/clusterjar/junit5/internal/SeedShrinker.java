@@ -38,7 +38,7 @@ public final class SeedShrinker {
                             shrunk.simulation().timelineOf(shrunk.after()),
                             SeedReport.cause(shrunk.after().violation().orElseThrow()),
                             description);
-            return page.isEmpty() ? description : description + page.get(0) + "\n";
+            return page.isEmpty() ? description : description + page.getFirst() + "\n";
         } catch (IllegalArgumentException e) {
             return "cannot shrink, because the failure does not recur when only the test method is rerun: "
                     + e.getMessage() + "\n";
