@@ -7,7 +7,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -16,7 +16,7 @@
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>5.14.5</version>
+        <version>6.1.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -34,7 +34,8 @@
     <dependency>
       <groupId>dev.langchain4j</groupId>
       <artifactId>langchain4j-community-redis</artifactId>
-      <version>1.9.1-beta17</version>
+      <!-- The community modules have only versions with this suffix. -->
+      <version>1.13.0-beta23</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -59,7 +60,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>

@@ -15,6 +15,7 @@ class ModuleFrameworksTest {
     Path directory;
 
     @Test
+    @Tag("long")
     void shouldRunTheVectorStoreOfSpringAi() throws Exception {
         SnippetProject.named("spring-ai").verify(directory, "VectorStoreTest.shouldReturnTheNearestDocuments");
     }
@@ -25,6 +26,7 @@ class ModuleFrameworksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheRepositoriesOfRedisOmSpring() throws Exception {
         SnippetProject.named("redis-om")
                 .verify(
@@ -35,6 +37,7 @@ class ModuleFrameworksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheJsonTemplateOfSpringData() throws Exception {
         SnippetProject.named("spring-data-json").verify(directory, "JsonTemplateTest.shouldReadAndChangeDocuments");
     }

@@ -6,8 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the snippets of docs/guides/tests/other-frameworks.md. They are in separate Maven projects, so that the frameworks are
@@ -47,15 +45,24 @@ class OtherFrameworksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheSnippetOfSpock() throws Exception {
         SnippetProject.named("spock")
                 .verify(directory, "CartSpec.starts with an empty cart [item: pen, #1]", "ReportSpec.shouldFail");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {8, 11})
+    @Test
+    void shouldCompileForJava8() throws Exception {
+        verifyRelease(8);
+    }
+
+    @Test
     @Tag("long")
-    void shouldCompileForAnOlderJava(int release) throws Exception {
+    void shouldCompileForJava11() throws Exception {
+        verifyRelease(11);
+    }
+
+    private void verifyRelease(int release) throws Exception {
         SnippetProject.named("java8", "-Dmaven.compiler.release=" + release)
                 .verify(
                         directory,

@@ -22,12 +22,12 @@ import org.springframework.ai.vectorstore.SearchRequest;
 import org.springframework.ai.vectorstore.filter.FilterExpressionBuilder;
 import org.springframework.ai.vectorstore.redis.RedisVectorStore;
 import org.springframework.ai.vectorstore.redis.RedisVectorStore.MetadataField;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 
 /** The store accepts only a client for a single server, so there is no failover test. */
 @RedisStandalone(modules = {JSON, SEARCH})
 class VectorStoreTest {
-    private JedisPooled jedis;
+    private RedisClient jedis;
     private RedisVectorStore store;
 
     /** Has one dimension for each of four words, which counts its occurrences. */
@@ -57,7 +57,7 @@ class VectorStoreTest {
 
     @BeforeEach
     void addDocuments(EmbeddedRedis redis) {
-        jedis = new JedisPooled(redis.node(0).host(), redis.node(0).port());
+        jedis = RedisClient.create(redis.node(0).host(), redis.node(0).port());
         store = RedisVectorStore.builder(jedis, new WordCounts())
                 .metadataFields(MetadataField.tag("kind"), MetadataField.numeric("year"))
                 .initializeSchema(true)
