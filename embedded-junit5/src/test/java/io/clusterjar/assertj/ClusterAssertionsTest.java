@@ -108,6 +108,7 @@ class ClusterAssertionsTest {
         assertThat(master).isDown();
     }
 
+    @Tag("slow")
     @Test
     void shouldWaitOnlyInsideUntilAsserted(EmbeddedCluster cluster, @Master(KEY) ClusterNode old) {
         old.execute("SET", KEY, "book");
@@ -145,6 +146,7 @@ class ClusterAssertionsTest {
                         "7 masters", "8 replicas", "a node other than", "to be a replica", "\"book\"");
     }
 
+    @Tag("slow")
     @Test
     @RedisCluster(masters = 1)
     void shouldFailWhenASlotIsUnassigned(EmbeddedCluster cluster) {

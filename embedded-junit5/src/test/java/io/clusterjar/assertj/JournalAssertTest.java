@@ -141,6 +141,7 @@ class JournalAssertTest {
                 "after 1 matches");
     }
 
+    @Tag("slow")
     @Test
     void shouldRefuseToCountWhenEntriesWereDropped(Journal journal, RedisClusterClient jedis) {
         String large = "x".repeat(1000);

@@ -93,6 +93,7 @@ abstract class ClusterClientScenarios {
         assertThat(source.getLocation().getPath()).endsWith("/" + artifact() + "-" + expected + ".jar");
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepWritingWhenAMasterCrashes() {
         Map<String, String> acknowledged = write("before", 100);
@@ -135,6 +136,7 @@ abstract class ClusterClientScenarios {
         assertReads(acknowledged);
     }
 
+    @Tag("slow")
     @Test
     void shouldLoseNoWriteDuringASlotMigration() throws Exception {
         int slot = EmbeddedCluster.slotOf(MOVED_TAG);

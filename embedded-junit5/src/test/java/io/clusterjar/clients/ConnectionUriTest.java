@@ -13,6 +13,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
@@ -88,6 +89,7 @@ class ConnectionUriTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldUseTheTlsSchemeForEveryTopology() {
         List<DeploymentBuilder<?>> builders =

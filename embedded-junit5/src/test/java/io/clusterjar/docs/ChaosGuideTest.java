@@ -13,12 +13,14 @@ import io.clusterjar.simulation.plan.FaultMix;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RAtomicLong;
 import org.redisson.api.RedissonClient;
 
 /** Runs the examples of the chaos guide. */
 class ChaosGuideTest {
+    @Tag("slow")
     @Test
     @RedisCluster(replicas = 1)
     void shouldRecoverWhenAMixHasEnded(EmbeddedCluster cluster, RedisAdvancedClusterCommands<String, String> lettuce) {

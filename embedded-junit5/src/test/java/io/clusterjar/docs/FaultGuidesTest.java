@@ -27,6 +27,7 @@ import io.clusterjar.junit5.Replica;
 import io.clusterjar.junit5.View;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -214,6 +215,7 @@ class FaultGuidesTest {
         assertEquals(target, cluster.masterOf("cart:42"));
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepDataWhenMasterIsReplaced(
             EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {

@@ -24,6 +24,7 @@ import io.lettuce.core.event.command.CommandFailedEvent;
 import io.lettuce.core.event.command.CommandListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
@@ -106,6 +107,7 @@ class ManagedServicesGuideTest {
         assertEquals(0, jedis.dbSize());
     }
 
+    @Tag("slow")
     @Test
     @RedisCluster(replicas = 1, customizer = WithEndpoint.class)
     void shouldFollowAClusterFailoverWhenTheEndpointIsTheOnlySeed(

@@ -20,6 +20,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows how Lettuce handles a node at a new address and a loading replica; see guides/tests/managed-services.md. */
@@ -35,6 +36,7 @@ class PodRecipesTest {
         return client;
     }
 
+    @Tag("slow")
     @Test
     void shouldRecoverOnlyWithTopologyRefreshWhenTheMasterGetsANewAddress(
             EmbeddedCluster cluster, @Master("cart:42") ClusterNode master) {
@@ -77,6 +79,7 @@ class PodRecipesTest {
     @Nested
     @RedisCluster(tls = true)
     class OverTls {
+        @Tag("slow")
         @Test
         void shouldKeepAnInjectedClientWorkingWhenAMoveIsReset(
                 EmbeddedCluster cluster,

@@ -12,6 +12,7 @@ import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the snippets of guides/tests/sentinel.md. */
@@ -30,6 +31,7 @@ class SentinelGuideTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldHoldInvariantsInSimulation() {
         Simulation.of(EmbeddedSentinel.builder()
@@ -43,6 +45,7 @@ class SentinelGuideTest {
                 .assertPassed();
     }
 
+    @Tag("slow")
     @Test
     void shouldLoseAllMastersWhenFailoversOverlap() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().replicas(2).startStepped(1)) {

@@ -87,6 +87,7 @@ class SimulationPagesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReplayAndShrinkWhenASeedFails() {
         Simulation simulation = Simulation.of(
@@ -150,6 +151,7 @@ class SimulationPagesTest {
         assertThat(page(FAULT_PLANS)).contains("standard perMinute=12 crash=0");
     }
 
+    @Tag("slow")
     @Test
     void shouldExcuseLostWritesWhenAMasterIsIsolated() {
         Duration nodeTimeout = Duration.ofSeconds(5);

@@ -11,10 +11,12 @@ import io.clusterjar.Tls;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the snippets of guides/tests/tls-and-acl.md. */
 class TlsGuideTest {
+    @Tag("slow")
     @Test
     void shouldConnectWithLettuce() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start();

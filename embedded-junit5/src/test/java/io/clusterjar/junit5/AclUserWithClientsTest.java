@@ -10,6 +10,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -60,6 +61,7 @@ class AclUserWithClientsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepTheUserAfterFailoverWithLettuce(EmbeddedCluster cluster) {
         ClusterNode node = cluster.node(1);
@@ -80,6 +82,7 @@ class AclUserWithClientsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepTheUserAfterFailoverWithRedisson(EmbeddedCluster cluster) {
         Config config = new Config();

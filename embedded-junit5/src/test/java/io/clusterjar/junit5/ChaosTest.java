@@ -19,6 +19,7 @@ import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fault plans on live deployments. Most tests freeze the clock, so that only they move the plan forward. */
@@ -44,6 +45,7 @@ class ChaosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldGenerateThePlanOfTheSimulationWhenTheShapeIsEqual() {
         FaultMix mix = FaultMix.standard().perMinute(30);

@@ -18,6 +18,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -168,6 +169,7 @@ class DivergedReplicaTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldBeIncompleteWhenAReplicaHasSkippedTooManySeparateWrites() {
         try (EmbeddedRedis redis = writableReplica().startStepped(1)) {

@@ -106,6 +106,7 @@ class EvictedWritesTest {
         assertThat(cluster).hasNoLostWrites();
     }
 
+    @Tag("slow")
     @Test
     void shouldListALossWhenOnlyOtherMastersHaveWrittenSince() {
         start();
@@ -119,6 +120,7 @@ class EvictedWritesTest {
         assertThat(cluster.lostWrites().isComplete()).isTrue();
     }
 
+    @Tag("slow")
     @Test
     void shouldBeIncompleteWhenAFailoverLosesEvictedWrites() {
         start();
@@ -144,6 +146,7 @@ class EvictedWritesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldBeIncompleteWhenThePromotedReplicaHasSkippedAnEvictedWrite() {
         try (EmbeddedRedis redis =
@@ -194,6 +197,7 @@ class EvictedWritesTest {
         assertThat(cluster).hasNoLostWrites();
     }
 
+    @Tag("slow")
     @Test
     void shouldBeIncompleteWhenAnotherMasterTakesASlotWithoutItsKeys() {
         start();

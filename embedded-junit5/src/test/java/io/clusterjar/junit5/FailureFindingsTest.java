@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
@@ -96,6 +97,7 @@ class FailureFindingsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldShowEveryKindOfFindingWhenThereAreTooManyToList() throws IOException {
         String message = CaseRunner.failure(EveryFindingCase.class).getMessage();

@@ -16,6 +16,7 @@ import io.clusterjar.internal.report.Section;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class LostKeysTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"3000, true", "65537, false"})
     void shouldMatchLongKeysUpToTheLimit(int count, boolean matchesLast) {
@@ -171,6 +173,7 @@ class LostKeysTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, 200, true", "0, 201, false", "1900, 100, true", "1901, 100, false"})
     void shouldPreferAnUnrecordedKeyWhenItIsNamedWithinTheLimits(int offset, int length, boolean found) {

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class LostWritesScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     @RedisStandalone(tls = true)
     void shouldCountEarlierRepliesAsDeliveredWhenATlsRecordIsCutOff(

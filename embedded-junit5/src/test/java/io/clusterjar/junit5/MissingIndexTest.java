@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class MissingIndexTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepAnIndexOnAllShardsWhenKeysAreRemoved() {
         try (EmbeddedCluster cluster =

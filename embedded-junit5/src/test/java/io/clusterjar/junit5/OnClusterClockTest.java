@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -58,6 +59,7 @@ class OnClusterClockTest {
         assertEquals(4, attempts.get());
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutBeforeTheFailoverWhenOneAdvanceCoversBoth(
             EmbeddedCluster cluster,

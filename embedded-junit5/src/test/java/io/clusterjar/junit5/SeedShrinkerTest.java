@@ -9,6 +9,7 @@ import io.clusterjar.Timeline;
 import io.clusterjar.junit5.internal.SeedShrinker;
 import io.clusterjar.simulation.Run;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -59,6 +60,7 @@ class SeedShrinkerTest {
                 .getMessage();
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepOnlyTheRelevantFaultWhenShrinkingIsEnabled() {
         String shrunk = failure(OneRelevantFaultCase.class, true)

@@ -9,6 +9,7 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
@@ -52,6 +53,7 @@ class SentinelWithClientsTest {
         assertThat(sentinel.masterNamed("orders")).contains(redis.masterNamed("orders"));
     }
 
+    @Tag("slow")
     @Test
     @RedisSentinel(password = "secret", sentinelConfig = "requirepass=guarded")
     void shouldAuthenticateWhenSentinelsHaveTheirOwnPassword(
@@ -67,6 +69,7 @@ class SentinelWithClientsTest {
         assertThat(redisson.<String>getBucket("k", StringCodec.INSTANCE).get()).isEqualTo("book");
     }
 
+    @Tag("slow")
     @Test
     @RedisSentinel(tls = true, sentinels = 1)
     void shouldQuerySentinelsOverTls(RedisSentinelClient jedis, StatefulRedisConnection<String, String> lettuce) {

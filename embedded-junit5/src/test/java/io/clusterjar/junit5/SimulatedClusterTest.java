@@ -49,6 +49,7 @@ class SimulatedClusterTest {
         clock.advance(Duration.ofMinutes(30));
     }
 
+    @Tag("slow")
     @SimulatedCluster(seeds = "1")
     void shouldCallJedisWhileAwaitingAFailover(EmbeddedCluster cluster, UnifiedJedis jedis) {
         jedis.set("cart:42", "book");
@@ -57,6 +58,7 @@ class SimulatedClusterTest {
         cluster.await().untilAsserted(() -> assertEquals("book", jedis.get("cart:42")));
     }
 
+    @Tag("slow")
     @SimulatedCluster(seeds = "7", nodeTimeout = "2s", faults = "@1000+20000 crash master(visits)", duration = "40s")
     void shouldRunJedisUnderFaultsOfAPlan(Run run, UnifiedJedis jedis, ClusterClock clock) {
         long refused = 0;
@@ -338,6 +340,7 @@ class SimulatedClusterTest {
         void never(EmbeddedCluster cluster) {}
     }
 
+    @Tag("slow")
     @Test
     void shouldExplainFailuresOtherThanAssertions() {
         assertThat(CaseRunner.messages(InvariantCase.class))
@@ -396,6 +399,7 @@ class SimulatedClusterTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldCoexistWithRealTimeTests() {
         run(MixedWithRealTimeCase.class)

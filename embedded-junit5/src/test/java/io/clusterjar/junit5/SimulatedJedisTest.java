@@ -48,6 +48,7 @@ class SimulatedJedisTest {
         return EmbeddedCluster.builder().masters(3).replicas(1).startStepped(5);
     }
 
+    @Tag("slow")
     @Test
     void shouldRunAnApplicationThroughAFailoverTheSameWayWhenTheSeedIsTheSame() {
         List<List<Operation>> histories = new ArrayList<>();
@@ -170,6 +171,7 @@ class SimulatedJedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepRetryingWithoutADeadline() {
         try (EmbeddedCluster cluster = stepped();
@@ -220,6 +222,7 @@ class SimulatedJedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportResetAndRefusedConnections() {
         try (EmbeddedCluster cluster = stepped()) {
@@ -238,6 +241,7 @@ class SimulatedJedisTest {
     }
 
     /** Jedis' own sockets discard unsent data when they close. */
+    @Tag("slow")
     @Test
     void shouldDiscardUnsentCommandsWhenJedisCloses() {
         try (EmbeddedCluster cluster = stepped()) {
@@ -254,6 +258,7 @@ class SimulatedJedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldDropANodeThatLeftTheTopology() {
         try (EmbeddedCluster cluster = stepped();

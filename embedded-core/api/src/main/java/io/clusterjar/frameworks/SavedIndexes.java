@@ -24,7 +24,13 @@ public final class SavedIndexes {
         this.handle = handle;
         deployment = Handles.deployment(handle);
         if (deployment.engine() != NodeEngine.EXTERNAL
-                && deployment.launcher().nodes().getFirst().definition().config().hasModules()) {
+                && deployment
+                        .launcher()
+                        .nodes()
+                        .getFirst()
+                        .definition()
+                        .config()
+                        .hasModules()) {
             deployment.atSafepoint(() ->
                     masters().forEach(node -> byMaster.put(node, new ModuleDefinitions(node.managedNode()))));
             byMaster.values().removeIf(ModuleDefinitions::isEmpty);
