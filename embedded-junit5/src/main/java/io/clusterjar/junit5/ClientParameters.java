@@ -202,7 +202,8 @@ final class ClientParameters {
     }
 
     private static RedisLibrary libraryOf(ParameterRequest request) {
-        return Objects.requireNonNull(CLIENT_TYPES.get(request.type().getName())).library();
+        return Objects.requireNonNull(CLIENT_TYPES.get(request.type().getName()))
+                .library();
     }
 
     /** Uses a switch, because constructor references would load every library. */

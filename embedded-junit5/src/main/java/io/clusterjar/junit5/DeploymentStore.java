@@ -82,7 +82,8 @@ final class DeploymentStore {
 
     private static DeploymentHolder reserve(ExtensionContext test, Declaration declared) {
         DeploymentHolder holder = start(declared);
-        return new ResourceScope(test).getOrCompute(
+        return new ResourceScope(test)
+                .getOrCompute(
                         "lock of " + key(declared, declared.context()),
                         DeploymentHolder.Reservation.class,
                         () -> holder.reserve(test, declared.request()))
@@ -90,8 +91,11 @@ final class DeploymentStore {
     }
 
     private static DeploymentHolder getOrStart(ExtensionContext owner, Declaration declared) {
-        return new ResourceScope(owner).getOrCompute(
-                declared.request().toString(), DeploymentHolder.class, () -> new DeploymentHolder(declared, owner));
+        return new ResourceScope(owner)
+                .getOrCompute(
+                        declared.request().toString(),
+                        DeploymentHolder.class,
+                        () -> new DeploymentHolder(declared, owner));
     }
 
     private static String key(Declaration declared, ExtensionContext owner) {

@@ -100,8 +100,7 @@ final class JedisClients implements ClientLibrary {
     }
 
     private static Client sentineled(ClientRequest request) {
-        return construct(
-                "JedisSentineled", List.of(SentineledConnectionProvider.class), sentinelProvider(request));
+        return construct("JedisSentineled", List.of(SentineledConnectionProvider.class), sentinelProvider(request));
     }
 
     /** Calls a constructor that Jedis 8 has removed. */

@@ -60,7 +60,8 @@ final class Registrations {
      */
     static boolean resolvesAnnotated(DeploymentExtension extension, ExtensionContext context) {
         return resolvers(context).isEmpty()
-                && new ResourceScope(context).getOrCompute("resolver", DeploymentExtension.class, () -> extension) == extension;
+                && new ResourceScope(context).getOrCompute("resolver", DeploymentExtension.class, () -> extension)
+                        == extension;
     }
 
     private static List<Registration> registeredAt(ExtensionContext context) {

@@ -98,10 +98,11 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
     }
 
     private RunResource runResource(ExtensionContext context) {
-        return new ResourceScope(context).getOrCompute(
-                "simulation run",
-                RunResource.class,
-                () -> new RunResource(seed.prepare(request.simulation(), context)));
+        return new ResourceScope(context)
+                .getOrCompute(
+                        "simulation run",
+                        RunResource.class,
+                        () -> new RunResource(seed.prepare(request.simulation(), context)));
     }
 
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes nothing else

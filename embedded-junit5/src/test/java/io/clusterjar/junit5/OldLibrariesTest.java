@@ -35,7 +35,8 @@ class OldLibrariesTest {
 
     static class FieldCase {
         @RegisterExtension
-        static final RedisStandaloneExtension REDIS = RedisStandaloneExtension.builder().build();
+        static final RedisStandaloneExtension REDIS =
+                RedisStandaloneExtension.builder().build();
 
         @RepeatedTest(2)
         void neverRuns() {}
@@ -167,8 +168,8 @@ class OldLibrariesTest {
     /** Runs a class with old jars, selected by the ends of their names, in place of those with the given prefixes. */
     private static List<String> messages(Class<?> type, List<String> oldJars, String... replaced) throws Exception {
         try (Stream<Path> files = Files.list(Path.of("target/old-libraries"))) {
-            List<Path> jars = files.filter(
-                            file -> oldJars.stream().anyMatch(name -> file.toString().endsWith(name + ".jar")))
+            List<Path> jars = files.filter(file ->
+                            oldJars.stream().anyMatch(name -> file.toString().endsWith(name + ".jar")))
                     .toList();
             return IsolatedRunner.run(CaseRunner.class, type, jars, replaced).stream()
                     .map(String::valueOf)

@@ -56,7 +56,8 @@ public final class FailureReports {
 
     private static AssertionError copy(Throwable failure, @Nullable String message) {
         AssertionError copy = switch (failure) {
-            case AssertionFailedError compared when compared.isExpectedDefined() && compared.isActualDefined() ->
+            case AssertionFailedError compared
+            when compared.isExpectedDefined() && compared.isActualDefined() ->
                 new AssertionFailedError(message, compared.getExpected(), compared.getActual(), failure.getCause());
             case AssertionFailedError _ -> new AssertionFailedError(message, failure.getCause());
             default -> new AssertionError(message, failure.getCause());

@@ -137,7 +137,8 @@ class JupiterTest {
             assertThat(result.failures())
                     .singleElement()
                     .asString()
-                    .contains("lifecycle=PER_RUN requires JUnit 5.13 or later, but the class path has JUnit " + version);
+                    .contains(
+                            "lifecycle=PER_RUN requires JUnit 5.13 or later, but the class path has JUnit " + version);
         } else {
             assertThat(result).isEqualTo(Cases.passing(8));
         }
