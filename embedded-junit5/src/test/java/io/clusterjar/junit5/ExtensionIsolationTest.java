@@ -141,7 +141,7 @@ class ExtensionIsolationTest {
         void test(EmbeddedRedis redis) {
             assertThat(connection.sync().get("cart:42")).isNull();
             redis.node(0).crash();
-            var unused = connection.async().set("cart:42", "book");
+            var _ = connection.async().set("cart:42", "book");
         }
     }
 

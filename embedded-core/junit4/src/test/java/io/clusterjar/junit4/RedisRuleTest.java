@@ -52,15 +52,19 @@ class RedisRuleTest {
 
         @Test
         public void first() {
-            SEEN.add(deployment());
-            ClusterNode master = deployment().node(0);
-            assertThat(master.execute("INCR", "b")).isEqualTo(1L);
-            master.crash();
+            writeAndCrash();
         }
 
         @Test
         public void second() {
-            first();
+            writeAndCrash();
+        }
+
+        private void writeAndCrash() {
+            SEEN.add(deployment());
+            ClusterNode master = deployment().node(0);
+            assertThat(master.execute("INCR", "b")).isEqualTo(1L);
+            master.crash();
         }
     }
 

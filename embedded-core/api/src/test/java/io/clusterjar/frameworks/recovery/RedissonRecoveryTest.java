@@ -33,7 +33,7 @@ class RedissonRecoveryTest {
                 recovery.endLatePolls();
                 recovery.register("the client", new RedissonRecovery(client, redis));
                 redis.network().isolate(redis.node(0));
-                var unused = poll(client.getBlockingQueue("jobs", StringCodec.INSTANCE));
+                var _ = poll(client.getBlockingQueue("jobs", StringCodec.INSTANCE));
                 Future<?> lost = secondPoll.get(20, TimeUnit.SECONDS);
 
                 recovery.cleanUp(redis::reset);
