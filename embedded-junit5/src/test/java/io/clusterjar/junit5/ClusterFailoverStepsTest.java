@@ -62,7 +62,7 @@ class ClusterFailoverStepsTest {
         assertThat(jedis.get(KEY)).isEqualTo("book");
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void shouldReadAndWriteWithRedissonWhenItRefreshedDuring(Step step, RedissonClient redisson) {

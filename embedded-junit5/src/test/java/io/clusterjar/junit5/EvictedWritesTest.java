@@ -90,7 +90,7 @@ class EvictedWritesTest {
         assertThat(cluster.lostWrites().isComplete()).isFalse();
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldPassWhenAMillionWritesSurviveAFailover() {
         start();
@@ -110,7 +110,7 @@ class EvictedWritesTest {
     @Test
     void shouldListALossWhenOnlyOtherMastersHaveWrittenSince() {
         start();
-        try (Fault unused = cutReplica()) {
+        try (Fault _ = cutReplica()) {
             write(master, "{a}", 50);
             failOver();
         }
@@ -124,7 +124,7 @@ class EvictedWritesTest {
     @Test
     void shouldBeIncompleteWhenAFailoverLosesEvictedWrites() {
         start();
-        try (Fault unused = cutReplica()) {
+        try (Fault _ = cutReplica()) {
             overflow("{a}");
             failOver();
         }
@@ -209,7 +209,7 @@ class EvictedWritesTest {
         assertThat(cluster).hasNoLostWrites();
 
         ClusterNode thief = otherMaster();
-        try (Fault unused = cluster.network().isolate(master)) {
+        try (Fault _ = cluster.network().isolate(master)) {
             thief.execute("CLUSTER", "SETSLOT", slot, "NODE", String.valueOf(thief.execute("CLUSTER", "MYID")));
             thief.execute("CLUSTER", "BUMPEPOCH");
             assertInconclusive();

@@ -77,7 +77,7 @@ class LongScriptFindingsTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
+    @Tag("long")
     @CsvSource({"2, twice", "3, 3 times"})
     @RedisCluster
     void shouldReportTheScriptWhenAClusterClientRunsItAgain(int executions, String times, EmbeddedCluster cluster) {

@@ -99,6 +99,7 @@ class SentinelFailoverStepsTest {
         assertThat(throughView.set("k", "pen")).isEqualTo("OK");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void shouldReadWithRedissonWhenItRefreshedDuring(Step step, RedissonClient redisson) {

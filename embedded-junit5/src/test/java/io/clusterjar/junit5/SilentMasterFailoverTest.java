@@ -52,10 +52,22 @@ class SilentMasterFailoverTest {
         assertThat(lettuce.incr(KEY)).isEqualTo(3);
     }
 
+    @Test
+    @RedisCluster(replicas = 1)
+    void shouldWriteWithJedisWhenAClusterMasterLostPower(EmbeddedCluster cluster, UnifiedJedis jedis) {
+        assertJedisFollows(Failure.POWER_LOSS, cluster, jedis);
+    }
+
+    /** Each case waits for several of Jedis' timeouts in real time. */
+    @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POWER_LOSS")
     @RedisCluster(replicas = 1)
     void shouldWriteWithJedisWhenAClusterMasterIsSilent(Failure failure, EmbeddedCluster cluster, UnifiedJedis jedis) {
+        assertJedisFollows(failure, cluster, jedis);
+    }
+
+    private static void assertJedisFollows(Failure failure, EmbeddedCluster cluster, UnifiedJedis jedis) {
         jedis.set(KEY, "1");
         failOver(cluster, KEY, failure);
         assertThat(jedis.incr(KEY)).isEqualTo(2);
