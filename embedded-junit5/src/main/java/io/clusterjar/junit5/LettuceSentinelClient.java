@@ -1,10 +1,8 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.MasterSuccessor;
-import io.lettuce.core.ConnectionFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
@@ -33,13 +31,6 @@ final class LettuceSentinelClient extends RedisClient {
         var connection = MasterReplica.connect(this, StringCodec.UTF8, sentinels);
         connected = true;
         return connection;
-    }
-
-    /** Older Lettuce versions lose the verification mode when they derive the URI of a node. */
-    @Override
-    public <K, V> ConnectionFuture<StatefulRedisConnection<K, V>> connectAsync(RedisCodec<K, V> codec, RedisURI node) {
-        node.setVerifyPeer(sentinels.getVerifyMode());
-        return super.connectAsync(codec, node);
     }
 
     /** Begins a topology refresh. A skipped refresh never completes, because Lettuce would log a failed one. */

@@ -58,9 +58,6 @@ final class OtherResolvers {
     /** Reads JUnit's registry, for which there is no API. Returns null on the module path. */
     private static @Nullable List<?> resolversOf(ExtensionContext context) {
         Reflected owner = new Reflected(context);
-        if (!owner.hasField(REGISTRY) && owner.hasField("executableInvoker")) {
-            owner = owner.field("executableInvoker");
-        }
         return owner.hasField(REGISTRY)
                 ? owner.field(REGISTRY)
                         .call("getExtensions", ParameterResolver.class)
