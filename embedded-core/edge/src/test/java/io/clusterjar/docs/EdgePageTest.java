@@ -6,33 +6,23 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Upstream;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the snippets of docs/getting-started/edge.md. */
-@Isolated("replaces System.out")
 class EdgePageTest {
     @TempDir
     Path directory;
 
     @Test
-    void shouldKeepTheCounterWhenTheApplicationRestarts() {
-        PrintStream original = System.out;
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
-        try {
-            EdgeApp.main(new String[] {directory.toString()});
-            EdgeApp.main(new String[] {directory.toString()});
-        } finally {
-            System.setOut(original);
-        }
-
-        assertThat(output.toString(StandardCharsets.UTF_8).lines()).containsExactly("Start number 1", "Start number 2");
+    @Tag("slow")
+    void shouldKeepTheCounterWhenTheApplicationRestarts() throws Exception {
+        assertThat(runEdgeApp()).containsExactly("Start number 1");
+        assertThat(runEdgeApp()).containsExactly("Start number 2");
     }
 
     @Test
@@ -59,6 +49,27 @@ class EdgePageTest {
             }
         } finally {
             server.close();
+        }
+    }
+
+    /** The program is a resource, because the formatter cannot parse a compact source file. */
+    private List<String> runEdgeApp() throws Exception {
+        Path log = directory.resolve("log.txt");
+        Process jvm = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Path.of(getClass().getResource("/EdgeApp.java").toURI()).toString(),
+                        directory.resolve("data").toString())
+                .redirectError(log.toFile())
+                .start();
+        try {
+            List<String> output = jvm.inputReader().lines().toList();
+            assertThat(jvm.waitFor()).as(Files.readString(log)).isZero();
+            return output;
+        } finally {
+            jvm.destroyForcibly().waitFor();
         }
     }
 
