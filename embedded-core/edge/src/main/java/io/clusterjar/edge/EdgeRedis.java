@@ -145,9 +145,9 @@ public final class EdgeRedis implements AutoCloseable {
         if (current != null) {
             current.transfer(calls -> LiveBackup.write(calls, file, portable));
         } else if (portable) {
-            TransferCalls.inProcess(machine.nodes().get(0), calls -> LiveBackup.write(calls, file, true));
+            TransferCalls.inProcess(machine.nodes().getFirst(), calls -> LiveBackup.write(calls, file, true));
         } else {
-            NodeBackup.write(machine.nodes().get(0), machine.settings().directory(), file);
+            NodeBackup.write(machine.nodes().getFirst(), machine.settings().directory(), file);
         }
     }
 

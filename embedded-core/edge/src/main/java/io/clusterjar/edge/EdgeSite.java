@@ -87,7 +87,7 @@ public final class EdgeSite implements AutoCloseable {
     private OptionalLong outboxCount(Address peer) {
         return IntStream.range(0, machines.size())
                 .filter(index -> cluster.peers().get(index).port() == peer.port()
-                        && nodes(index).get(0).isRunning())
+                        && nodes(index).getFirst().isRunning())
                 .mapToLong(index ->
                         machine(index).machine().monitor().outboxCount().get())
                 .findFirst();

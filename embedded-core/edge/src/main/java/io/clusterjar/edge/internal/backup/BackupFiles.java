@@ -67,7 +67,7 @@ final class BackupFiles {
     @Nullable
     Instant lastTime() throws IOException {
         List<Entry> entries = list();
-        return entries.isEmpty() ? null : entries.get(0).time();
+        return entries.isEmpty() ? null : entries.getFirst().time();
     }
 
     /**
@@ -76,7 +76,7 @@ final class BackupFiles {
      */
     Path add(Instant time, Consumer<Path> writer) throws IOException {
         List<Entry> entries = list();
-        long sequence = entries.isEmpty() ? 1 : entries.get(0).sequence() + 1;
+        long sequence = entries.isEmpty() ? 1 : entries.getFirst().sequence() + 1;
         String name = prefix + String.format(Locale.ROOT, "%06d-", sequence) + TIME.format(time) + ".rdb";
         Path staging = directory.resolve("temp-" + prefix + "unfinished");
         deleteFolder(staging);

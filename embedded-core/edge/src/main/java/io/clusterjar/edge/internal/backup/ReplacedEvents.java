@@ -30,7 +30,7 @@ record ReplacedEvents(long count, Path aside, @Nullable String failure) {
     }
 
     void report(Machine machine) {
-        String node = machine.nodes().get(0).name();
+        String node = machine.nodes().getFirst().name();
         String restore = "The restore, which has moved the previous data to " + aside + ",";
         if (failure != null) {
             machine.monitor()

@@ -112,12 +112,12 @@ final class AllShards {
 
     private Layout readLayout() throws IOException {
         List<Target> running = nodes.running();
-        Target.Local seed = running.isEmpty() ? nodes.first() : (Target.Local) running.get(0);
+        Target.Local seed = running.isEmpty() ? nodes.first() : (Target.Local) running.getFirst();
         List<ClusterNodesEntry> owners = ClusterNodesEntry.parseAll(
                         seed.node().address().connectable(), require(seed, RequestArgs.utf8("CLUSTER", "NODES")))
                 .stream()
                 .filter(node -> !node.slots().isEmpty())
-                .sorted(Comparator.comparingInt(node -> node.slots().get(0).first()))
+                .sorted(Comparator.comparingInt(node -> node.slots().getFirst().first()))
                 .toList();
         Layout layout = new Layout(new ArrayList<>(), new ArrayList<>());
         SlotSet served = new SlotSet();

@@ -191,7 +191,7 @@ final class Batch {
     /** Sends all pipelines before it waits for the first, so that the shards work at the same time. */
     private void sendWave() {
         wave.forEach((target, pipeline) -> {
-            connections.begin(pipeline.entries.get(0).call, null, deadlineNs, null);
+            connections.begin(pipeline.entries.getFirst().call, null, deadlineNs, null);
             try {
                 NodeConnection connection = connections.connectionTo(target);
                 connection.send(pipeline.requests);

@@ -19,14 +19,14 @@ final class LocalNodes {
 
     LocalNodes(NodeRuntime runtime, List<Server> servers) {
         this.runtime = runtime;
-        clustered = servers.get(0).deployment().topology().isCluster();
+        clustered = servers.getFirst().deployment().topology().isCluster();
         for (Server server : servers) {
             nodes.add(new Target.Local(server.managedNode()));
         }
     }
 
     Target.Local first() {
-        return nodes.get(0);
+        return nodes.getFirst();
     }
 
     boolean isClustered() {

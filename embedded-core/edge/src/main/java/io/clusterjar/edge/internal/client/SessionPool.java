@@ -53,7 +53,7 @@ public final class SessionPool implements AutoCloseable {
     public SessionPool(String machine, List<Server> servers, Consumer<LinkageError> onUnusableClass) {
         this.machine = machine;
         this.onUnusableClass = onUnusableClass;
-        launcher = servers.get(0).deployment().launcher();
+        launcher = servers.getFirst().deployment().launcher();
         nodes = new LocalNodes(launcher.runtime(), servers);
         host = new ClientHost(launcher.runtime(), nodes.first().node());
         waits = new Waits(launcher.runtime());
@@ -77,7 +77,7 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if no command was sent
      */
     public List<Outcome> executeAll(List<byte[][]> commands, CallOptions options) throws IOException {
-        return run(commands.get(0), options, (session, limit) -> session.executeAll(commands, options, limit));
+        return run(commands.getFirst(), options, (session, limit) -> session.executeAll(commands, options, limit));
     }
 
     private interface Work<T> {

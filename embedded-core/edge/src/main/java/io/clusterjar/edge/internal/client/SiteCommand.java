@@ -61,7 +61,7 @@ enum SiteCommand {
 
     /** Returns the first error, or else the reply that one server with all the data would give. */
     RespValue combine(List<Reply> replies) {
-        Reply first = replies.stream().filter(Reply::isError).findFirst().orElse(replies.get(0));
+        Reply first = replies.stream().filter(Reply::isError).findFirst().orElse(replies.getFirst());
         if (first.isError()) {
             return first.value();
         }

@@ -34,7 +34,7 @@ final class BusProtection {
 
     private static String certifiedNames(ClusterSettings cluster) {
         if (cluster.machines() > cluster.peers().size()) {
-            String service = cluster.peers().get(0).host();
+            String service = cluster.peers().getFirst().host();
             return "\"" + service + ",*." + service + "\"";
         }
         return cluster.peers().stream().map(Address::host).distinct().collect(Collectors.joining(" "));

@@ -87,7 +87,7 @@ final class ClusterDriver {
                 settings,
                 access,
                 () -> nodes.stream().filter(Server::isRunning).map(Server::id).toList());
-        nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
+        nodeTimeoutMs = Long.parseLong(nodes.getFirst().managedNode().initialParameter("cluster-node-timeout"));
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
         twins = new TwinCheck(settings, nodes, access, nodeTimeoutMs);
         address = new OwnAddress(settings, nodes, access);
@@ -214,7 +214,7 @@ final class ClusterDriver {
 
     /** Names the nodes, unless they have a name in a later state. Returns false if this machine was removed. */
     private boolean mark(Peer.State state) {
-        Marker marker = new Marker(nodes.get(0).clientAddress().port(), nodes.size(), state);
+        Marker marker = new Marker(nodes.getFirst().clientAddress().port(), nodes.size(), state);
         boolean removed = false;
         for (Server node : nodes) {
             try {
@@ -307,7 +307,7 @@ final class ClusterDriver {
         if (step.kind() != Kind.FORGET) {
             return false;
         }
-        String id = step.arguments().get(0);
+        String id = step.arguments().getFirst();
         return seen.lostNodes().stream().anyMatch(lost -> lost.id().equals(id) && !seen.isAbsent(lost))
                 && seen.reports().stream().noneMatch(node -> local.contains(node.address()) && node.entry(id) != null);
     }

@@ -56,7 +56,7 @@ public final class ClusterMember implements AutoCloseable {
         this.settings = settings;
         this.monitor = monitor;
         if (shared) {
-            Server origin = machine.nodes().get(0);
+            Server origin = machine.nodes().getFirst();
             VirtualResolver names = new VirtualResolver(machine.deployment(), origin.name());
             monitor.addReasons(Impact.DEGRADED, ReasonCode.ADDRESS_UNAVAILABLE, names::problems);
             accesses = () -> new SiteAccess(origin, names);
@@ -73,7 +73,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private ServerConfig config() {
-        return machine.nodes().get(0).managedNode().definition().config();
+        return machine.nodes().getFirst().managedNode().definition().config();
     }
 
     /** Returns the login with which the nodes replicate. */

@@ -61,7 +61,7 @@ public record ClusterSettings(List<Address> peers, int machines, int replicas, i
 
     /** Returns the number of replicas of a new site. A lack of ports never leaves several machines without any. */
     public static int defaultReplicas(List<Address> peers, int machines) {
-        return machines <= 1 ? 0 : Math.max(1, Math.min(DEFAULT_REPLICAS, mostReplicas(peers, machines)));
+        return machines <= 1 ? 0 : Math.clamp(mostReplicas(peers, machines), 1, DEFAULT_REPLICAS);
     }
 
     /** Returns the option in the words of Java, of Spring and of the command line. */
@@ -120,7 +120,7 @@ public record ClusterSettings(List<Address> peers, int machines, int replicas, i
                         new MissingPeer(peer.host(), MissingPeer.Cause.UNRESOLVED, peer.host() + " does not resolve"));
             }
             all.stream()
-                    .filter(ip -> ip.contains(":") == all.get(0).contains(":")) // IPv4 or IPv6, not both
+                    .filter(ip -> ip.contains(":") == all.getFirst().contains(":")) // IPv4 or IPv6, not both
                     .limit(peers.size() < machines ? MAX_MACHINES : 1)
                     .forEach(ip -> resolved.add(new Address(ip, peer.port())));
         }

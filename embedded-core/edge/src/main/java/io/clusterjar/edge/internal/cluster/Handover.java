@@ -39,7 +39,7 @@ final class Handover {
                                     seen.machines().get(seen.machineOf(replica)).address())
                             .size()))
                     .map(replica -> seen.report(replica.id()));
-            String slots = "slots " + master.slots().get(0);
+            String slots = "slots " + master.slots().getFirst();
             if (successor.isPresent()) {
                 return Plan.settling(
                         List.of(Step.of(successor.get(), "takes over " + slots, Kind.MANUAL_FAILOVER)),

@@ -159,7 +159,7 @@ final class Observation {
 
     /** Returns the name of a master's shard, for messages. */
     static String nameOf(ClusterNodesEntry master) {
-        return "slots " + master.slots().get(0) + (master.slots().size() > 1 ? ", ..." : "");
+        return "slots " + master.slots().getFirst() + (master.slots().size() > 1 ? ", ..." : "");
     }
 
     static boolean overlap(ClusterNodesEntry one, ClusterNodesEntry other) {
@@ -222,8 +222,8 @@ final class Observation {
                             .toList();
                     return ids.isEmpty()
                             ? hasQuorum()
-                            : !reports.containsKey(ids.get(0))
-                                    && (lost.contains(ids.get(0)) || (accounted && isComplete()));
+                            : !reports.containsKey(ids.getFirst())
+                                    && (lost.contains(ids.getFirst()) || (accounted && isComplete()));
                 })
                 .toList();
     }
@@ -282,7 +282,7 @@ final class Observation {
     List<ClusterNodesEntry> owners() {
         return members().stream()
                 .filter(entry -> !entry.slots().isEmpty())
-                .sorted(Comparator.comparingInt(entry -> entry.slots().get(0).first()))
+                .sorted(Comparator.comparingInt(entry -> entry.slots().getFirst().first()))
                 .toList();
     }
 

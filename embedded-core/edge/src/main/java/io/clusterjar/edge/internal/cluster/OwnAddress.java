@@ -64,7 +64,7 @@ final class OwnAddress {
         this.settings = settings;
         this.nodes = nodes;
         this.access = access;
-        ServerConfig config = nodes.get(0).managedNode().definition().config();
+        ServerConfig config = nodes.getFirst().managedNode().definition().config();
         String configured = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
         link = config.machineLink();
         isConfigured = !configured.isEmpty();
@@ -91,7 +91,7 @@ final class OwnAddress {
         Set<Address> peers = settings.resolve(access, unresolved, announced);
         hasRemotePeer = hasOtherHost(peers);
         List<Address> entries = peers.stream()
-                .filter(peer -> peer.port() == nodes.get(0).clientAddress().port())
+                .filter(peer -> peer.port() == nodes.getFirst().clientAddress().port())
                 .toList();
         Address loopback =
                 entries.stream().filter(Hosts::isLoopbackOrWildcard).findFirst().orElse(null);
@@ -174,7 +174,7 @@ final class OwnAddress {
 
     /** Returns the addresses that serve while the peers are outdated, or their names do not resolve. */
     private List<Address> formerAddresses(@Nullable Address observed, List<Presence> own) {
-        int port = nodes.get(0).clientAddress().port();
+        int port = nodes.getFirst().clientAddress().port();
         Stream<Address> homes = own.stream()
                 .map(Presence::home)
                 .filter(home -> home != null && home.contains(":"))

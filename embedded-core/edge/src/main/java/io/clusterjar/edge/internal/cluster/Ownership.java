@@ -84,7 +84,7 @@ final class Ownership {
         List<NodeReport> owners = masters(seen).stream()
                 .filter(master -> !master.self().slots().isEmpty())
                 .sorted(Comparator.comparingInt(
-                        master -> master.self().slots().get(0).first()))
+                        master -> master.self().slots().getFirst().first()))
                 .toList();
         boolean agreed =
                 owners.size() == seen.owners().stream().filter(seen::ownsSlots).count()

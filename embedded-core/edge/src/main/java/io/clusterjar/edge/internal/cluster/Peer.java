@@ -29,6 +29,6 @@ record Peer(List<Address> nodes, State state) {
 
     /** Returns the address of the first node, which identifies the machine. */
     Address address() {
-        return nodes.get(0);
+        return nodes.getFirst();
     }
 }

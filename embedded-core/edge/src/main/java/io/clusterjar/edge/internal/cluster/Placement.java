@@ -39,7 +39,7 @@ final class Placement {
     /** A master and its replicas. {@code machines} has the machine of each copy, including planned ones. */
     private record Shard(ClusterNodesEntry master, List<ClusterNodesEntry> replicas, List<Integer> machines) {
         int masterMachine() {
-            return machines.get(0);
+            return machines.getFirst();
         }
 
         String name() {
@@ -307,7 +307,7 @@ final class Placement {
                         && acceptsCopies(machine)
                         && !shard.machines().contains(machine)
                         && shard.replicas().stream().anyMatch(replica -> wouldHelp(seen.machineOf(replica)))) {
-                    return Optional.of(replicate(free.get(0), shard));
+                    return Optional.of(replicate(free.getFirst(), shard));
                 }
             }
         }

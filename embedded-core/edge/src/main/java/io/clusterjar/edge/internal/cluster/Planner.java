@@ -200,7 +200,7 @@ final class Planner {
             assigned.removeAll(unassigned);
             List<NodeReport> own = seen.freeNodes(seen.machines().get(index));
             if (assigned.isEmpty() && !own.isEmpty()) {
-                last = own.get(0);
+                last = own.getFirst();
                 claim(last, share, steps);
                 free.remove(last);
                 unassigned.removeAll(share);

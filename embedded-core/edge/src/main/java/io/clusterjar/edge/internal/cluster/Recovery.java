@@ -35,7 +35,7 @@ final class Recovery {
         for (ClusterNodesEntry lost : seen.lostNodes()) {
             if (recovery.stillOwnsSlots(lost)) {
                 recovery.replace(lost);
-                String loss = "the master of slots " + lost.slots().get(0) + " has lost its data";
+                String loss = "the master of slots " + lost.slots().getFirst() + " has lost its data";
                 pending = seen.isComplete()
                         ? Plan.settling(List.of(), loss)
                         : Plan.waitingForPeers(loss + ", and its replacement may need ", seen);
@@ -113,7 +113,7 @@ final class Recovery {
         } else if (best != null) {
             promote(best, REPLACES_LOST, 0);
         } else {
-            forget(lost, "forgets the master of slots " + lost.slots().get(0) + ", of which no copy is left");
+            forget(lost, "forgets the master of slots " + lost.slots().getFirst() + ", of which no copy is left");
         }
     }
 

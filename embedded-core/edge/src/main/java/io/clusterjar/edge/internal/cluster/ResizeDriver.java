@@ -296,7 +296,7 @@ final class ResizeDriver {
             List<SlotBalancer.Move> moves,
             SlotRequest durability)
             throws IOException {
-        SlotBalancer.Move first = moves.get(0);
+        SlotBalancer.Move first = moves.getFirst();
         ShardMaster source = new ShardMaster(access, owners.get(first.from()));
         ShardMaster target = new ShardMaster(access, owners.get(first.to()));
         SlotSet slots = new SlotSet();
@@ -341,7 +341,7 @@ final class ResizeDriver {
                         owner -> Observation.slotsOf(owner.self()).count()));
         SlotSet slot = new SlotSet();
         slot.set(Math.max(
-                source.self().slots().get(0).first(), movableSlots(source).next(0)));
+                source.self().slots().getFirst().first(), movableSlots(source).next(0)));
         ShardMaster master = new ShardMaster(access, source);
         SlotSet batch = master.measure(slot);
         if (admit(new MoveRoom(access, seen), master, batch, seen.machines())) { // any of them can get a replica

@@ -65,11 +65,11 @@ final class Resizer {
         String failure = "Cannot " + (add ? "add" : "remove") + " the machine " + peer.toBracketedString() + ": ";
         try {
             List<String> ips = access.resolve(List.of(peer.host()), NameResolver.TIMEOUT_MS)
-                    .get(0);
+                    .getFirst();
             if (ips.isEmpty()) {
                 throw new IOException(peer.host() + " does not resolve");
             }
-            Address machine = new Address(ips.get(0), peer.port());
+            Address machine = new Address(ips.getFirst(), peer.port());
             ResizeGoal goal = add ? addition(machine) : removal(machine);
             if (goal != null) {
                 await(seen -> pursue(seen, goal));
@@ -152,7 +152,7 @@ final class Resizer {
                                 owner -> Observation.slotsOf(owner.self()).count()))
                 .limit(settings.replicas() == 0 ? 1 : owners.size())
                 .toList();
-        NodeReport emptied = owners.size() > remaining ? firstMovable(seen, preferred, machine) : preferred.get(0);
+        NodeReport emptied = owners.size() > remaining ? firstMovable(seen, preferred, machine) : preferred.getFirst();
         return goal(seen, kind, machine, remaining, Ownership.shardOf(emptied).toString());
     }
 

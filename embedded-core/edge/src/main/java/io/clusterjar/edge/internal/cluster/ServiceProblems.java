@@ -70,7 +70,7 @@ final class ServiceProblems {
         return unserved.isEmpty() || seen.owners().isEmpty()
                 ? null
                 : ReasonCode.MACHINE_MISSING.because("this machine reaches no master that serves slots "
-                        + unserved.ranges().get(0));
+                        + unserved.ranges().getFirst());
     }
 
     /** Finds a master that serves, but has too few current members to confirm a write. */

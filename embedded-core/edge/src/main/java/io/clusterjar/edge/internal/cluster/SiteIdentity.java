@@ -65,11 +65,11 @@ final class SiteIdentity {
                 reports.stream().filter(NodeReport::knowsCluster).toList();
         List<NodeReport> others = joined.isEmpty()
                 ? List.of()
-                : strangers(joined, List.of(joined.get(0).id()));
+                : strangers(joined, List.of(joined.getFirst().id()));
         return others.isEmpty()
                 ? null
                 : ReasonCode.WRONG_DIRECTORY.because(
-                        joined.get(0).address() + " and " + others.get(0).address()
+                        joined.getFirst().address() + " and " + others.getFirst().address()
                                 + " belong to different clusters. Correct the peers, or empty the directory of one machine");
     }
 }

@@ -50,7 +50,7 @@ public final class CertificateRenewal implements AutoCloseable {
     /** Returns the options of a connection to another machine, with the certificates that the nodes use now. */
     public static SocketConnection.Tls forPeers(Machine machine) {
         TlsSettings settings = TlsConfigurer.settings(
-                machine.nodes().get(0).managedNode().definition().config());
+                machine.nodes().getFirst().managedNode().definition().config());
         return new SocketConnection.Tls(contextsOf(machine).get(settings).clientContext(), false);
     }
 

@@ -45,7 +45,7 @@ public final class ClientPort {
 
     /** Returns the port of the first node, and opens it if there is none yet. Every restart then uses that port. */
     public static int open(Machine machine) {
-        Server node = machine.nodes().get(0);
+        Server node = machine.nodes().getFirst();
         if (!node.managedNode().addresses().hasAddress()
                 && machine.deployment().query(() -> assign(machine, node.managedNode()))) {
             LazyLogger.of("io.clusterjar.edge")

@@ -55,7 +55,7 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
     public static void start(
             Machine machine, List<Address> peers, int machines, @Nullable Consumer<List<byte[]>> outbox) {
         MachineLink link =
-                machine.nodes().get(0).managedNode().definition().config().machineLink();
+                machine.nodes().getFirst().managedNode().definition().config().machineLink();
         Objects.requireNonNull(link).attach(machine.closeLater(new MachineEndpoint(machine, peers, machines, outbox)));
     }
 
@@ -81,7 +81,7 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
             List<String> known = machine.names().resolve(peer.host()).addresses();
             List<String> hosts = known.isEmpty() ? List.of(peer.host()) : known;
             hosts.stream()
-                    .filter(host -> host.contains(":") == hosts.get(0).contains(":"))
+                    .filter(host -> host.contains(":") == hosts.getFirst().contains(":"))
                     .limit(peers.size() < machines ? hosts.size() : 1)
                     .forEach(host -> resolved.add(new Address(host, peer.port()).toBracketedString()));
         }

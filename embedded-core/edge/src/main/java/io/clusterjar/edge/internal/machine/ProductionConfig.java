@@ -96,7 +96,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (config.number(ConfigKey.PORT) != 0
                 || !config.text(ConfigKey.TLS_AUTH_CLIENTS).equals("yes")) {
             throw new IllegalArgumentException("bind=" + bind + " accepts clients from other machines, but user "
-                    + resolved.openUsers().get(0) + " needs no password. Set a password, give every user in the ACL"
+                    + resolved.openUsers().getFirst() + " needs no password. Set a password, give every user in the ACL"
                     + " one, or require client certificates with TLS and tls-auth-clients yes");
         }
         if (!resolved.sets(ConfigKey.PROTECTED_MODE)) { // it would reject the clients despite their certificates

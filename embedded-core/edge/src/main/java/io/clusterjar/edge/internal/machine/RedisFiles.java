@@ -66,7 +66,7 @@ final class RedisFiles {
                     + " `clusterjar edge restore`. SAVE on that Redis writes one";
         }
         return cause + "To load it, create the subdirectory " + DataDirectory.NODE + ", and "
-                + found.get(0).step()
+                + found.getFirst().step()
                 + (found.size() == 1
                         ? ""
                         : ". If that Redis ran with appendonly no, instead "
@@ -90,7 +90,7 @@ final class RedisFiles {
             if (!aofs.isEmpty()) {
                 String setting = aofs.contains(config.decodedText(ConfigKey.APPENDFILENAME))
                         ? ""
-                        : ", and set appendfilename to " + aofs.get(0) + " with config(..)";
+                        : ", and set appendfilename to " + aofs.getFirst() + " with config(..)";
                 return Optional.of(new Found(folder, move(folder, ConfigKey.APPENDDIRNAME) + setting));
             }
         }

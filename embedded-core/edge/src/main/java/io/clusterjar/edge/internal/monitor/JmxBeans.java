@@ -85,7 +85,7 @@ public final class JmxBeans implements AutoCloseable {
     @Override
     public void close() {
         while (!names.isEmpty()) {
-            ObjectName name = names.remove(names.size() - 1);
+            ObjectName name = names.removeLast();
             try {
                 ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
             } catch (InstanceNotFoundException _) {

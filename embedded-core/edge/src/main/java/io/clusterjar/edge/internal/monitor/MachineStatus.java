@@ -116,7 +116,7 @@ public record MachineStatus(
                 case "code" -> codes.add(value);
                 case "peer" -> peers.add(value);
                 case "node" -> nodes.add(new HashMap<>(Map.of("node", value)));
-                default -> (nodes.isEmpty() ? machine : nodes.get(nodes.size() - 1)).put(reply.get(i), value);
+                default -> (nodes.isEmpty() ? machine : nodes.getLast()).put(reply.get(i), value);
             }
         }
         if (nodes.isEmpty()) {

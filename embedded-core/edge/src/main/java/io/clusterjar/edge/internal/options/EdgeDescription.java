@@ -235,7 +235,7 @@ public final class EdgeDescription {
         }
 
         String text() {
-            return texts.get(0);
+            return texts.getFirst();
         }
 
         <T> T as(OptionType<T> type) {
@@ -281,7 +281,7 @@ public final class EdgeDescription {
         }
 
         Path file() {
-            return files().get(0);
+            return files().getFirst();
         }
 
         /** Returns files that must exist. */
@@ -322,14 +322,14 @@ public final class EdgeDescription {
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(label + ": " + e.getMessage(), e);
             }
-            while (lines.size() > 1 && lines.get(lines.size() - 1).isBlank()) {
+            while (lines.size() > 1 && lines.getLast().isBlank()) {
                 lines = lines.subList(0, lines.size() - 1);
             }
             if (lines.size() != 1) {
                 throw new IllegalArgumentException(
                         label + "=" + file + " must contain one line, but has " + lines.size());
             }
-            return TextDecoder.utf8(label + "=" + file, lines.get(0));
+            return TextDecoder.utf8(label + "=" + file, lines.getFirst());
         }
     }
 }

@@ -47,7 +47,7 @@ final class CentralNodes {
                 nodes.add(new Address(node.substring(0, space), Integer.parseInt(node.substring(space + 1))));
             }
         }
-        if (!learned && !nodes.isEmpty() && nodes.get(0).equals(configured)) {
+        if (!learned && !nodes.isEmpty() && nodes.getFirst().equals(configured)) {
             learn(nodes);
         }
     }

@@ -103,7 +103,7 @@ final class CentralStream implements KeyEventDelivery.Central {
         cursorsKey = OutboxSettings.cursorsKey(settings.stream());
         connections = new CentralConnections(settings.central(), nodes, names);
         client = new RoutingClient<>(POLICY, connections);
-        node = connections.seeds().get(0);
+        node = connections.seeds().getFirst();
     }
 
     /** Appends events if the sender's cursor is {@code expected}. Returns its cursor after the call in any case. */

@@ -75,7 +75,7 @@ final class OutboxStorage implements AutoCloseable {
     /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
     synchronized ClusterNode node() {
         Machine running = machine;
-        return (running != null ? running : start()).nodeHandles().get(0);
+        return (running != null ? running : start()).nodeHandles().getFirst();
     }
 
     private synchronized Machine start() {

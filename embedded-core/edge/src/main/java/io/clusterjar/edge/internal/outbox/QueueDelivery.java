@@ -149,7 +149,7 @@ final class QueueDelivery implements Delivery, Redelivery.Target {
             }
         }
         // An earlier sender queues nothing more, so a copy of this disk has the same events under the same IDs.
-        String lastId = events.get(events.size() - 1).id();
+        String lastId = events.getLast().id();
         if (!batch.isCurrent() && Event.compareIds(stored.lastId(), lastId) > 0) {
             reportCopy(batch.sender());
             queue.remove(batch, events.size(), expected);

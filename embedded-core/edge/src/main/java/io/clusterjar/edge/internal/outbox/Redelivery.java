@@ -76,7 +76,7 @@ final class Redelivery {
     }
 
     private long periodMs() {
-        return Math.min(MAX_CHECK_MS, Math.max(CHECK_MS, log.idleMs() / IDLE_DIVISOR));
+        return Math.clamp(log.idleMs() / IDLE_DIVISOR, CHECK_MS, MAX_CHECK_MS);
     }
 
     /**

@@ -41,7 +41,7 @@ final class SiteSurvey {
 
     SiteStatus run() {
         Answer member = ask(List.of(new Address(login.host(), login.port())), 1, timeout)
-                .get(0);
+                .getFirst();
         MachineStatus status = member.status();
         if (status == null || status.peers().isEmpty()) {
             answers.add(member);
@@ -73,7 +73,7 @@ final class SiteSurvey {
                     }
                 });
         List<Answer> all = new ArrayList<>(ask(addresses, nodeCount, SITE_TIMEOUT));
-        String ownId = status.nodes().get(0).id();
+        String ownId = status.nodes().getFirst().id();
         if (all.stream().noneMatch(answer -> answer.hasNode(ownId))) { // as when a tunnel reaches only the member
             all.removeIf(answer -> answer.status() == null
                     && nodesAt(member, answer.address(), nodeCount).stream().anyMatch(member::hasNode));

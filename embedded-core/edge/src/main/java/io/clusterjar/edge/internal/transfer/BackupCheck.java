@@ -41,7 +41,7 @@ final class BackupCheck implements LargeValue.Visitor {
     private @Nullable String tooLarge;
 
     private BackupCheck(Masters masters, ServerConfig config) {
-        target = masters.all().get(0).description();
+        target = masters.all().getFirst().description();
         compatibility = RdbCompatibility.of(config);
         limits = EncodingLimits.of(config);
         long heapBytes = masters.all().stream()
@@ -53,7 +53,7 @@ final class BackupCheck implements LargeValue.Visitor {
 
     /** Checks a file, or throws a {@link TransferException}. It needs at least as much heap as loading the file. */
     static BackupCheck of(Path file, Masters masters, Runnable onProgress) {
-        Master target = masters.all().get(0);
+        Master target = masters.all().getFirst();
         ServerConfig config = target.config();
         BackupCheck check = new BackupCheck(masters, config);
         read(file, check, config, onProgress);

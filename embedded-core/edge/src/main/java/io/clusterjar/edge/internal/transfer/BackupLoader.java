@@ -42,7 +42,7 @@ final class BackupLoader implements LargeValue.Visitor {
 
     /** Loads a file, and waits until all writes are confirmed. {@code request} is {@code WRITE} or {@code FORCE}. */
     static void load(Requests requests, Masters masters, Path file, TransferRequest request) {
-        ServerConfig config = masters.all().get(0).config();
+        ServerConfig config = masters.all().getFirst().config();
         BackupLoader loader = new BackupLoader(requests, masters, config, request);
         BackupCheck.read(file, loader, config, requests::keepAlive);
         loader.streams.forEach(CommandStream::confirm);

@@ -49,7 +49,7 @@ public final class LiveBackup {
         found.open();
         requireCompleteData(found.refresh());
         requests.onDisturbance();
-        if (found.all().get(0).description().clustered()) {
+        if (found.all().getFirst().description().clustered()) {
             found.sendToAll(TransferRequest.PAUSE);
         }
         Masters masters = found.refresh();
@@ -59,7 +59,7 @@ public final class LiveBackup {
     }
 
     private static void requireCompleteData(Masters masters) {
-        NodeDescription first = masters.all().get(0).description();
+        NodeDescription first = masters.all().getFirst().description();
         if (masters.hasUnfinishedRestore()) {
             throw TransferException.permanent(ReservedKeys.UNFINISHED_RESTORE_REASON);
         } else if (first.replica() && !first.linked() && !first.hasData()) {

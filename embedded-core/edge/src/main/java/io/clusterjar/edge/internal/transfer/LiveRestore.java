@@ -174,7 +174,7 @@ public final class LiveRestore {
     }
 
     private static void requireSettled(Masters masters) {
-        NodeDescription first = masters.all().get(0).description();
+        NodeDescription first = masters.all().getFirst().description();
         for (Master master : masters.all()) {
             NodeDescription node = master.description();
             String obstacle = "";

@@ -118,7 +118,7 @@ final class Masters {
      * promised a later term before its first write. If it is unreachable, the masters that elected it know of it.
      */
     void requireCurrent() {
-        for (Master master : all.get(0).description().clustered() ? all : List.<Master>of()) {
+        for (Master master : all.getFirst().description().clustered() ? all : List.<Master>of()) {
             for (ClusterNodesEntry node : Master.view(requests, master.address())) {
                 Master known = all.stream()
                         .filter(each -> each.id().equals(node.id()))
@@ -172,7 +172,7 @@ final class Masters {
 
     /** Returns the free space of each running node. Replicas count, because the caller's machine can lack a master. */
     List<Long> freeBytesOfNodes() {
-        Stream<Address> replicas = all.get(0).view().stream()
+        Stream<Address> replicas = all.getFirst().view().stream()
                 .filter(node -> !node.isMaster() && !isAbsent(node))
                 .map(ClusterNodesEntry::address);
         return Stream.concat(all.stream().map(Master::address), replicas)

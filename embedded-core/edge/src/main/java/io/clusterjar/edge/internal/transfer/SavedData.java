@@ -120,7 +120,7 @@ final class SavedData {
         }
         partial.addAll(interim);
         return new RestoreNote(
-                backup.toString(), complete, requests.seeds().get(0).toBracketedString(), partial);
+                backup.toString(), complete, requests.seeds().getFirst().toBracketedString(), partial);
     }
 
     List<String> warnings() {
