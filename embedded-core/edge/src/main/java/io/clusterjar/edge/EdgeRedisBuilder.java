@@ -206,7 +206,7 @@ public final class EdgeRedisBuilder {
 
     /**
      * Keeps the values in memory-mapped files, so that the data can be larger than the heap. It needs the artifact
-     * {@code clusterjar-chronicle}, its JVM flags and JDK 17 to 25. The estimates size the files.
+     * {@code clusterjar-chronicle}, its JVM flags and JDK 25. The estimates size the files.
      *
      * <p>For tests, put the flags in Surefire's {@code argLine}. The manifest of an executable jar can declare them as
      * {@code Add-Opens: java.base/java.lang java.base/java.lang.reflect java.base/sun.nio.ch} and

@@ -47,7 +47,7 @@ class ChronicleRefusalTest {
         }
         Map<Path, FileTime> before = modificationTimes();
         int jdk = Runtime.version().feature();
-        String reason = jdk <= 25
+        String reason = jdk == 25
                 ? "cannot start: Chronicle Map requires these JVM flags"
                 : "cannot start: Chronicle storage does not work on JDK " + jdk + ", so use JDK 25 or";
 

@@ -192,9 +192,10 @@ final class Connections implements Transport<Target> {
 
     @Override
     public Target nodeAt(String hostName, int port, Target from) {
-        Address sender = from instanceof Target.Local node
-                ? node.node().address().connectable()
-                : ((Target.Remote) from).address();
+        Address sender = switch (from) {
+            case Target.Local local -> local.node().address().connectable();
+            case Target.Remote remote -> remote.address();
+        };
         Address address = new Address(hostName.isEmpty() ? sender.host() : hostName, port);
         Target.Local own = nodes.at(address);
         return own != null ? own : known.add(address);
