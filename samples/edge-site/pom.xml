@@ -17,6 +17,7 @@
   <description>A Spring Boot till on three machines, with confirmed replies and an outbox.</description>
 
   <properties>
+    <java.version>25</java.version>
     <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
     <!-- The packaged jar runs one machine. "mvn spring-boot:run" runs the whole site. -->
     <start-class>com.example.till.TillApplication</start-class>
@@ -54,6 +55,29 @@
   <build>
     <finalName>till</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>required-tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
