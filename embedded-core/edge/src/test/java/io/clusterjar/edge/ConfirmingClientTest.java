@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-@SuppressWarnings("try") // a fault only needs to be closed
 class ConfirmingClientTest {
     @TempDir
     Path directory;
@@ -50,7 +49,7 @@ class ConfirmingClientTest {
             int home = master.index() / 3;
             EdgeClient cutOff = clients.get(home);
             EdgeClient hasty = cutOff.withTimeout(Duration.ofMillis(100));
-            try (Fault unused = site.deployment().network().isolate(site.nodes(home))) {
+            try (Fault _ = site.deployment().network().isolate(site.nodes(home))) {
                 assertThat(SentWrite.failureOf(() -> hasty.incr("k"))).isInstanceOf(UnconfirmedWriteException.class);
                 assertThatThrownBy(() -> cutOff.execute("SET", "k")).isInstanceOf(RedisErrorException.class);
             }

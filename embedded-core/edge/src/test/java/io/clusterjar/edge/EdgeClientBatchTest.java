@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link EdgeClient#executeAll} on a machine with one master of a shared cluster, in virtual time. */
-@SuppressWarnings("try") // a fault only needs to be closed
 class EdgeClientBatchTest {
     private static final String LOCAL = "b";
     private static final String REMOTE = "a";
@@ -93,7 +92,7 @@ class EdgeClientBatchTest {
     @Test
     void shouldFollowAskWhenASlotMigrates() {
         client.set(LOCAL, "1");
-        try (Resharding unused = cluster.reshard(LOCAL).to(cluster.masterOf(REMOTE), ReshardStep.ALL_MOVED)) {
+        try (Resharding _ = cluster.reshard(LOCAL).to(cluster.masterOf(REMOTE), ReshardStep.ALL_MOVED)) {
             assertThat(run(client, "INCR b", "INCR a", "INCR b"))
                     .map(Result::value)
                     .containsExactly(2L, 1L, 3L);
@@ -136,7 +135,7 @@ class EdgeClientBatchTest {
     @Test
     void shouldWaitForTheReplicasOfEachWrite() {
         client.set(REMOTE, "0");
-        try (Fault unused = cluster.network().isolate(cluster.replicaOf(REMOTE))) {
+        try (Fault _ = cluster.network().isolate(cluster.replicaOf(REMOTE))) {
             List<Result> results =
                     run(client.waitingForReplicas(1).withTimeout(Duration.ofSeconds(1)), "INCR b", "INCR a");
 

@@ -53,7 +53,7 @@ class EdgeLivenessTest {
 
     @Test
     void shouldNotBeLiveWhenABackgroundTaskCannotUseAClass() throws InterruptedException {
-        assertNotLiveAfter(host -> host.runInBackground(0, EdgeLivenessTest::useBrokenClass, ignored -> {}));
+        assertNotLiveAfter(host -> host.runInBackground(0, EdgeLivenessTest::useBrokenClass, _ -> {}));
     }
 
     @ParameterizedTest

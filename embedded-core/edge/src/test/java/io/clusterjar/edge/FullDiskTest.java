@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** A single machine that confirms its replies, on a disk that fails. */
-@SuppressWarnings("try") // a fault only needs to be closed
 class FullDiskTest {
     private static final String LARGE = "x".repeat(1 << 20);
 
@@ -59,7 +58,7 @@ class FullDiskTest {
     void shouldRefuseAWriteThatDoesNotFitAndServeEveryRead(String policy) {
         start(policy);
         client.execute("SET", "session", "1", "PX", "500");
-        try (Fault unused = fillDisk();
+        try (Fault _ = fillDisk();
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
             assertThatThrownBy(() -> client.set("old", LARGE))
                     .isInstanceOf(RedisErrorException.class)
@@ -82,7 +81,7 @@ class FullDiskTest {
     void shouldServeTheOtherKeysWhenAnExecutedWriteCannotBeStored() {
         start("everysec");
         EdgeClient hasty = client.withTimeout(Duration.ofMillis(1));
-        try (Fault unused = fillDisk()) {
+        try (Fault _ = fillDisk()) {
             assertThatThrownBy(() -> hasty.eval("redis.call('SET', KEYS[1], 1)", List.of("new")))
                     .isInstanceOf(UnconfirmedWriteException.class);
 
@@ -97,7 +96,7 @@ class FullDiskTest {
     void shouldStopInsteadOfTrustingASecondFsync() {
         start("everysec");
         String runId = runId();
-        try (Fault unused = edge.machine().nodeHandles().get(0).disk().failFsync()) {
+        try (Fault _ = edge.machine().nodeHandles().get(0).disk().failFsync()) {
             assertThatThrownBy(() -> client.incr("old")).isInstanceOf(UnconfirmedWriteException.class);
         }
         assertThat(client.get("old")).isIn("1", "2");

@@ -126,7 +126,7 @@ class RedisDirectoryTest {
         Path dump = Files.move(data.resolve("dump.rdb"), directory.resolve("dump.rdb"));
         try (EdgeRedis edge = builder.start()) {
             Poll.until("the site has formed", () -> edge.health().isReady());
-            var unused = RemoteData.restore(Upstream.at("127.0.0.1", port), dump, null);
+            var _ = RemoteData.restore(Upstream.at("127.0.0.1", port), dump, null);
             assertThat(edge.client().get("order")).isEqualTo("paid");
         }
     }

@@ -39,7 +39,7 @@ final class ReportingMachine {
         }
         EdgeRedis edge = options.start();
         AtomicReference<String> printed = new AtomicReference<>("");
-        var unused = Executors.newSingleThreadScheduledExecutor()
+        var _ = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(() -> print(edge.health(), printed), 0, 50, TimeUnit.MILLISECONDS);
         if (System.in.read() < 0) { // the test has ended
             Runtime.getRuntime().halt(0);

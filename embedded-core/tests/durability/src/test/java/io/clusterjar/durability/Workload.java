@@ -39,7 +39,7 @@ final class Workload {
     void send(List<Writer> writers) {
         for (Writer writer : writers) {
             for (String key : KEYS) {
-                CompletableFuture<List<String>> unused = send(writer, key);
+                var _ = send(writer, key);
             }
         }
     }
@@ -125,7 +125,7 @@ final class Workload {
             host.process().requireAlive();
             if (System.nanoTime() - nextAttemptNs >= 0) {
                 nextAttemptNs = System.nanoTime() + RETRY_AFTER.toNanos();
-                CompletableFuture<Void> unused = request.get().thenAccept(reply::complete);
+                var _ = request.get().thenAccept(reply::complete);
             }
         }
 

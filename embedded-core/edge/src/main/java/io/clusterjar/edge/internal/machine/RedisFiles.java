@@ -66,7 +66,7 @@ final class RedisFiles {
                     + " `clusterjar edge restore`. SAVE on that Redis writes one";
         }
         return cause + "To load it, create the subdirectory " + DataDirectory.NODE + ", and "
-                + found.getFirst().step()
+                + found.get(0).step()
                 + (found.size() == 1
                         ? ""
                         : ". If that Redis ran with appendonly no, instead "

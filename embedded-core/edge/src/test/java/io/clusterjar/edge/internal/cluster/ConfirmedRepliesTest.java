@@ -28,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the clients of one master receive, and when. All keys are in the slot of {@code k}. */
-@SuppressWarnings("try") // a fault only needs to be closed
 class ConfirmedRepliesTest {
     private static final String CLOSED = "closed";
 
@@ -77,7 +76,7 @@ class ConfirmedRepliesTest {
         site.run(1500);
         assertThat(new Client().send("DEL {k}none").confirm().after(20)).containsExactly("0", "OK");
         site.run(1500);
-        try (Fault unused = cutOff()) {
+        try (Fault _ = cutOff()) {
             assertThat(new Client().send("DEL {k}none").confirm().after(1500)).containsExactly("0", "ERR");
             assertThat(new Client().send("DEL").confirm().after(1)).containsExactly("ERR", SiteRequest.NOT_EXECUTED);
         }
@@ -98,7 +97,7 @@ class ConfirmedRepliesTest {
         expected.put("FT.SEARCH index *", "Array");
         expected.put("INCR k;PING;INCR k;QUIT", "2 PONG 3 OK closed");
         expected.put("CLIENT REPLY OFF;INCR k;CLIENT REPLY ON", "OK");
-        try (Fault unused = delayAcks()) {
+        try (Fault _ = delayAcks()) {
             expected.forEach((requests, replies) -> {
                 Client client = new Client().send(requests);
                 assertThat(client.after(900)).as(requests).isEmpty();
@@ -110,7 +109,7 @@ class ConfirmedRepliesTest {
     @Test
     void shouldNotConfirmARequestWithARoundThatStartedBeforeIt() {
         start(true, 3);
-        try (Fault unused = delayAcks()) {
+        try (Fault _ = delayAcks()) {
             Client client = new Client().send("GET k");
             site.run(950);
             assertThat(client.send("EXISTS k k").after(950)).containsExactly("1");
@@ -124,7 +123,7 @@ class ConfirmedRepliesTest {
         Client blocked = new Client().send("BLPOP {k}list 0");
         Client caching = new Client().send("HELLO 3;CLIENT TRACKING ON");
         assertThat(caching.after(15_000)).hasSize(2);
-        try (Fault unused = delayAcks()) {
+        try (Fault _ = delayAcks()) {
             caching.send("GET k");
             new Client().send("RPUSH {k}list a;SET k 2");
             assertThat(blocked.after(900)).isEmpty();
@@ -137,8 +136,8 @@ class ConfirmedRepliesTest {
     @Test
     void shouldWaitForAnFsyncOnlyWhenAWriteIsUnconfirmed() {
         start(true, 3);
-        try (Fault first = replicas.get(0).disk().slow(Duration.ofSeconds(1));
-                Fault second = replicas.get(1).disk().slow(Duration.ofSeconds(1))) {
+        try (Fault _ = replicas.get(0).disk().slow(Duration.ofSeconds(1));
+                Fault _ = replicas.get(1).disk().slow(Duration.ofSeconds(1))) {
             assertThat(new Client().send("GET k").after(20)).containsExactly("1");
             Client writer = new Client().send("SET k 2");
             Client reader = new Client().send("GET k");
@@ -151,7 +150,7 @@ class ConfirmedRepliesTest {
     @Test
     void shouldCloseWithoutAnErrorAndAnswerOtherCommandsWhenCutOff() {
         start(true, 3);
-        try (Fault unused = cutOff()) {
+        try (Fault _ = cutOff()) {
             Client writer = new Client().send("INCR k;PING");
             assertThat(new Client().send("PING;INFO;CLUSTER NODES;DBSIZE;GET b").after(1))
                     .hasSize(5)
@@ -164,7 +163,7 @@ class ConfirmedRepliesTest {
     void shouldCloseWhenTheMasterIsReplaced() {
         start(true, 3);
         Client writer;
-        try (Fault unused = cutOff()) {
+        try (Fault _ = cutOff()) {
             site.run(3000);
             writer = new Client().send("INCR k");
             site.run(7000);
@@ -176,7 +175,7 @@ class ConfirmedRepliesTest {
     void shouldStopExecutingAPipelineWhileItsBufferIsFull() {
         start(true, 3);
         master.execute("SET", "{k}large", "x".repeat(600_000));
-        try (Fault unused = delayAcks()) {
+        try (Fault _ = delayAcks()) {
             Client client = new Client().send("GET {k}large;GET {k}large;INCR k");
             assertThat(client.after(900)).isEmpty();
             assertThat(master.execute("GET", "k")).isEqualTo("1");
@@ -193,7 +192,7 @@ class ConfirmedRepliesTest {
     @ValueSource(ints = 1)
     void shouldSlowWritersDownWhenTheyOutrunTheReplicas(int writers) {
         start(true, 3);
-        try (Fault unused =
+        try (Fault _ =
                 site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(1_000_000)) {
             List<Client> loaders = IntStream.range(0, writers)
                     .mapToObj(writer -> new Client().send(bulkLoad(1400 / writers)))
@@ -218,7 +217,7 @@ class ConfirmedRepliesTest {
     @Test
     void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
         start(true, 3);
-        try (Fault unused =
+        try (Fault _ =
                 site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
             new Client().send(bulkLoad(1000));
 
@@ -253,7 +252,7 @@ class ConfirmedRepliesTest {
         start(true, 3);
         assertThat(new Client().send("RPUSH {k}list a b").after(100)).containsExactly("2");
         Client patient;
-        try (Fault unused = cutOff()) {
+        try (Fault _ = cutOff()) {
             new Client().send("INCR k").leaveAfter(300);
             for (int retry = 0; retry < 4; retry++) {
                 new Client().send(write).leaveAfter(300);
@@ -267,8 +266,8 @@ class ConfirmedRepliesTest {
     @Test
     void shouldRejectWritesWithoutExecutingThemWhenNoReplicaFollows() {
         start(true, 3);
-        try (Fault first = replicas.get(0).disk().slow(Duration.ofHours(1));
-                Fault second = replicas.get(1).disk().slow(Duration.ofHours(1))) {
+        try (Fault _ = replicas.get(0).disk().slow(Duration.ofHours(1));
+                Fault _ = replicas.get(1).disk().slow(Duration.ofHours(1))) {
             new Client().send("INCR k").leaveAfter(300);
 
             assertThat(new Client().send("INCR k;INCR k").after(10_500)).containsExactly("NOREPLICAS", "NOREPLICAS");
@@ -281,7 +280,7 @@ class ConfirmedRepliesTest {
         start(false, 3);
         Client watcher = new Client().send("WATCH {k}seat");
         Client writer;
-        try (Fault unused = cutOff()) {
+        try (Fault _ = cutOff()) {
             writer = new Client().send("INCR k");
             site.run(15_000);
             replicas.stream().filter(ClusterNode::isMaster).forEach(node -> node.execute("SET", "{k}seat", "taken"));
@@ -303,7 +302,7 @@ class ConfirmedRepliesTest {
         start(true, 3);
         Client client = new Client();
         List<String> replies = new ArrayList<>();
-        try (Fault unused = site.cluster.network().allLinks().latency(Duration.ofMillis(5))) {
+        try (Fault _ = site.cluster.network().allLinks().latency(Duration.ofMillis(5))) {
             replicas.get(0).execute("CLUSTER", "FAILOVER");
             for (int i = 0; i < 200; i++) {
                 replies.addAll(client.send("GET k").after(2));

@@ -150,7 +150,7 @@ class CopiedDirectoryTest {
     void shouldAdmitNeitherUntilOneStopsWhenBothHaveNewAddresses() {
         formAndCopy(3);
         crash(ORIGINAL, OTHER);
-        var unused = inject("address " + names(ORIGINAL) + " swapWith=" + names(OTHER));
+        var _ = inject("address " + names(ORIGINAL) + " swapWith=" + names(OTHER));
         start(ORIGINAL, OTHER, copy);
 
         awaitReason(IS_CONTESTED, ORIGINAL, OTHER, copy);

@@ -78,7 +78,7 @@ final class RollingRestart implements AutoCloseable {
     void overflowBacklogs() {
         for (String key : KEYS) {
             for (int i = 0; i < 4; i++) {
-                var unused = call(PLAIN, "SET", "{" + key + "}0", "x".repeat(BACKLOG_BYTES));
+                var _ = call(PLAIN, "SET", "{" + key + "}0", "x".repeat(BACKLOG_BYTES));
             }
         }
     }

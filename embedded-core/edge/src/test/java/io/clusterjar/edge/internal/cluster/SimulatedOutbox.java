@@ -76,7 +76,7 @@ final class SimulatedOutbox implements AutoCloseable {
         int incarnation = site.incarnation(machine);
         KeyEventDelivery delivery = new KeyEventDelivery(
                 site.servers(machine).stream().map(KeyQueue::new).toList(),
-                MemoryLogs.on(disks.computeIfAbsent(machine, unused -> MemoryLogs.newDisk()), site::nowMs),
+                MemoryLogs.on(disks.computeIfAbsent(machine, _ -> MemoryLogs.newDisk()), site::nowMs),
                 STREAM,
                 this::execute,
                 site::nowMs,

@@ -246,7 +246,7 @@ final class SiteThemes {
     private void cutPowerWithABadDisk(List<ClusterNode> needed) {
         Collections.shuffle(needed, random);
         int weak = site.machineOf(needed.get(0));
-        int late = site.machineOf(needed.get(needed.size() - 1));
+        int late = site.machineOf(needed.getLast());
         boolean hangs = random.nextBoolean();
         if (hangs) {
             faults.hangDisk(weak);

@@ -154,7 +154,7 @@ class SplitSiteTest {
         write(others, "new");
         site.acceptDataLoss(0);
 
-        var unused = site.cluster.network().partition(site.nodes(0), site.nodes(2));
+        var _ = site.cluster.network().partition(site.nodes(0), site.nodes(2));
         partition.close();
         site.run(20_000);
 

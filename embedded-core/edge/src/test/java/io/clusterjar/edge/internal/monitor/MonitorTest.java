@@ -34,7 +34,7 @@ class MonitorTest {
                 monitor.warn(EdgeEvent.Type.RESTART_FAILED, "node-1", "attempt " + i);
             }
         }
-        assertThat(events.get(events.size() - 1).message()).startsWith("attempt 100 (similar events suppressed: ");
+        assertThat(events.getLast().message()).startsWith("attempt 100 (similar events suppressed: ");
         assertThat(CapturedLog.lines()).isEmpty();
     }
 

@@ -66,7 +66,7 @@ class KeyEventDeliveryTest {
     }
 
     private static boolean hasEvents(List<byte[]> command) {
-        return new String(command.get(command.size() - 1), StandardCharsets.UTF_8).equals("tea");
+        return new String(command.getLast(), StandardCharsets.UTF_8).equals("tea");
     }
 
     private KeyEventDelivery delivery(KeyEventDelivery.Central link) {
