@@ -122,7 +122,7 @@ class BackupBeforeResyncTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"disabled, false", "swapdb, false", "on-empty-db, true", "swapdb, true"})
+    @TieredSource(value = {"disabled, false", "swapdb, true"}, addsLong = {"swapdb, false", "on-empty-db, true"})
     void shouldSaveTheDataWhenTheCentralServerHasOtherKeys(String load, boolean chronicle) throws IOException {
         EdgeRedisBuilder builder = replica().config("repl-diskless-load", load);
         if (chronicle) {
@@ -161,7 +161,7 @@ class BackupBeforeResyncTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"disabled", "swapdb"})
+    @TieredSource(value = "disabled", addsLong = "swapdb")
     void shouldSaveOnlyWhenMoreThanHalfOfTheKeysVanish(String load) throws IOException {
         edge = replica().config("repl-diskless-load", load).start();
         String expired = "\374\1\0\0\0\0\0\0\0";

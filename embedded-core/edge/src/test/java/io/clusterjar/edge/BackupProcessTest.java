@@ -25,6 +25,7 @@ class BackupProcessTest {
     private static final int VALUE_BYTES = 8192;
     private static final List<String> OPTIONS = List.of(
             "-Xmx" + HEAP_MB + "m",
+            "-XX:TieredStopAtLevel=1",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",

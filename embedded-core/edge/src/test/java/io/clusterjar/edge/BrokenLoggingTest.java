@@ -26,7 +26,7 @@ class BrokenLoggingTest {
 
     /** The argument is the logger whose handler throws, or {@code finder} if every look-up fails to link. */
     @ParameterizedTest
-    @ValueSource(strings = {"finder", "io.clusterjar", "io.clusterjar.node"})
+    @TieredSource(value = "finder", addsLong = {"io.clusterjar", "io.clusterjar.node"})
     void shouldKeepNodesRunningAndReportTheFailureOncePerLogger(String broken, @TempDir Path directory)
             throws Exception {
         List<String> command = OtherJvm.command(

@@ -46,12 +46,7 @@ class CountInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "queue, true, has deleted 200 undelivered events",
-        "value, false, cannot be counted",
-        "key, true, cannot be counted",
-        "element, true, cannot be counted"
-    })
+    @TieredSource(value = "queue, true, has deleted 200 undelivered events", addsLong = {"value, false, cannot be counted", "key, true, cannot be counted", "element, true, cannot be counted"})
     void shouldRestoreWhenTheOldDataExceedsTheHeap(String large, boolean rewritten, String warning) throws Exception {
         try (EdgeRedis edge = startWithOutbox()) {
             edge.backup(directory.resolve("backup.rdb"));
@@ -74,7 +69,7 @@ class CountInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC"})
+    @TieredSource(value = "-XX:+UseSerialGC", addsLong = "-XX:+UseG1GC")
     void shouldStartWhenTheUnusedQueueExceedsTheHeap(String collector) throws Exception {
         try (EdgeRedis edge = startWithOutbox()) {
             for (int i = 0; i < EVENTS; i++) {

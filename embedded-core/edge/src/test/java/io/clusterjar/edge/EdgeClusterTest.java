@@ -78,7 +78,7 @@ class EdgeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldKeepTheDataWhenAMasterReturnsAtOnceWithoutItsAof() throws IOException {
         form(3);
         write();
@@ -99,7 +99,7 @@ class EdgeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldKeepTheDataWhenChronicleMachinesRestartTogether() throws IOException {
         options = builder -> builder.chronicle(1000, 100);
         form(3);

@@ -96,7 +96,7 @@ class EdgeProcessTest {
 
     @Test
     void shouldLockTheDirectoryAndCloseWhenTheProcessIsTerminated() throws IOException, InterruptedException {
-        Process process = OtherJvm.start(JAVA_HOME, List.of(), Forgetful.class, directory.toString());
+        Process process = OtherJvm.start(JAVA_HOME, List.of("-XX:TieredStopAtLevel=1"), Forgetful.class, directory.toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
             assertThatThrownBy(() -> EdgeRedis.builder(directory).start())
@@ -115,11 +115,11 @@ class EdgeProcessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+    @TieredSource(value = "-XX:+UseG1GC", addsLong = "-XX:+UseSerialGC")
     void shouldRefuseOnlyTheRequestWithoutSystemGcWhenTheHeapIsFull(String collector)
             throws IOException, InterruptedException {
         Path log = directory.resolve("gc.log");
-        List<String> options = List.of("-Xmx64m", collector, "-Xloggc:" + log, "-Xlog:all=off:stdout");
+        List<String> options = List.of("-Xmx64m", collector, "-XX:TieredStopAtLevel=1", "-Xloggc:" + log, "-Xlog:all=off:stdout");
         Process process = OtherJvm.start(
                 JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {

@@ -149,7 +149,7 @@ class FullHeapHealthTest {
 
     @Test
     void shouldNotBeReadyWhileKeysFillTheHeap() throws IOException, InterruptedException {
-        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC"), ManyKeys.class, directory.toString()))
+        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"), ManyKeys.class, directory.toString()))
                 .containsSubsequence(
                         "not ready: node-1: the Java heap has no room for more data. Delete keys, or raise -Xmx",
                         "ready",
@@ -158,7 +158,7 @@ class FullHeapHealthTest {
 
     @Test
     void shouldRefuseAFlushWhenTheHeapCannotKeepTheEvents() throws IOException, InterruptedException {
-        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC"), ManyEvents.class, directory.toString()))
+        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"), ManyEvents.class, directory.toString()))
                 .containsSubsequence("OOM", "sold: 100", "queued: 100");
     }
 
@@ -166,7 +166,7 @@ class FullHeapHealthTest {
     void shouldAnswerAndRecoverWhenTheApplicationExhaustsTheHeap() throws IOException, InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             central.initialMaster().execute("SET", "events", "no stream");
-            List<String> options = List.of("-Xmx32m", "-XX:+UseSerialGC");
+            List<String> options = List.of("-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
             assertThat(outputOf(options, Hog.class, directory.toString(), Integer.toString(central.port())))
                     .containsSubsequence("live: true", "delivered: 1", "ready");
         }

@@ -63,7 +63,7 @@ class IndexesAfterResyncTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"disabled, false", "swapdb, false", "disabled, true"})
+    @TieredSource(value = "disabled, false", addsLong = {"swapdb, false", "disabled, true"})
     void shouldIndexTheNewDataWhenItHasResyncedAndRestarted(String load, boolean chronicle) throws IOException {
         try (ScriptedUpstream central = new ScriptedUpstream()) {
             EdgeRedisBuilder builder = replicaOf(central).config("repl-diskless-load", load);

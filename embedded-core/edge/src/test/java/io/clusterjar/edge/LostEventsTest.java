@@ -218,7 +218,7 @@ class LostEventsTest {
 
     /** Each step is one start. The model knows which events each action deletes. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @TieredSource(value = "1", addsLong = {"2", "3"})
     @Tag("slow")
     void shouldReportExactlyTheMissingEventsWhenActionsAreMixed(long seed) throws Exception {
         Random random = new Random(seed);

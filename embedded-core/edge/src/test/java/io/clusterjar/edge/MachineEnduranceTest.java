@@ -43,11 +43,7 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "REFUSED, false, 1000", "RESET, false, 1000", "SILENT, false, 1000", "REJECTED, false, 1000",
-        "REFUSED, true, 1000", "RESET, true, 250", "SILENT, true, 250", "REJECTED, true, 250",
-        "TRUNCATED_SNAPSHOT, false, 250", "CORRUPT_SNAPSHOT, false, 250"
-    })
+    @TieredSource(value = {"REFUSED, false, 1000", "TRUNCATED_SNAPSHOT, false, 250"}, addsLong = {"RESET, false, 1000", "SILENT, false, 1000", "REJECTED, false, 1000", "REFUSED, true, 1000", "RESET, true, 250", "SILENT, true, 250", "REJECTED, true, 250", "CORRUPT_SNAPSHOT, false, 250"})
     void shouldNotGrowWhenTheCentralServerFails(Failure failure, boolean tls, int attempts) throws Exception {
         try (BrokenPeer central = new BrokenPeer(failure)) {
             Upstream upstream = Upstream.at("127.0.0.1", central.port()).password("secret");
@@ -63,7 +59,7 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "false", addsLong = "true")
     void shouldNotGrowWhenTheCentralNameDoesNotResolve(boolean silent) throws Exception {
         try (EdgeRedis edge = builder.config("repl-timeout", "1").start()) {
             edge.machine().names().use((name, onAnswer) -> {
@@ -85,6 +81,7 @@ class MachineEnduranceTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotGrowWhenProbesOfTheTlsAndHttpPortsVanish() throws Exception {
         int http = FreePorts.next();
         builder.tls(TlsDirectory.create(directory.resolve("tls")).path()).http("127.0.0.1", http);
@@ -98,6 +95,7 @@ class MachineEnduranceTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotGrowWhenClientsRejectTheCertificate() throws Exception {
         SSLContext stranger = TlsDirectory.create(directory.resolve("other")).anonymousClient();
         try (EdgeRedis edge = builder.tls(
@@ -111,7 +109,7 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"yes, false", "no, false", "no, true"})
+    @TieredSource(value = "yes, false", addsLong = {"no, false", "no, true"})
     void shouldNotGrowWhenSnapshotsForReplicasFail(String diskless, boolean diskFull) throws Exception {
         builder.config("repl-diskless-sync", diskless).config("repl-diskless-sync-delay", "0");
         builder.config("rdb-key-save-delay", diskFull ? "0" : "10000000"); // the replica leaves during the snapshot
@@ -137,7 +135,7 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "false", addsLong = "true")
     void shouldNotGrowWhenBackupsFail(boolean portable) throws Exception {
         Path file = directory.resolve("backup.rdb");
         Files.createDirectories(file.resolve("obstacle"));

@@ -207,7 +207,7 @@ class OutboxCentralTest {
     /** The configured node is the master, and it crashes with events that its replica has not received. */
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(ints = {0, 1})
+    @TieredSource(value = "1", addsLong = "0")
     void shouldLoseNoEventInAFailover(int replicas) throws InterruptedException {
         try (EmbeddedCluster central =
                 EmbeddedCluster.builder().masters(3).replicas(1).start()) {

@@ -88,6 +88,7 @@ class ShutdownTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheLevelOfTheLogDuringTheShutdown() throws IOException, InterruptedException {
         assertThat(run(List.of(), Application.class, "WARNING"))
                 .contains("has a hook: false")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.RedisModule;
 import io.clusterjar.edge.internal.cluster.ChainedWrites;
 import io.clusterjar.edge.internal.transfer.LiveRestore;
+import io.clusterjar.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SiteBackupTest {
     private static final int ITEMS = 300;
-    private static final int BACKUPS = 5;
+    private static final int BACKUPS = Tier.select(2, 2, 5);
     private static final String LIBRARY = "#!lua name=shop\nredis.register_function('tax', function() return 19 end)";
 
     @TempDir

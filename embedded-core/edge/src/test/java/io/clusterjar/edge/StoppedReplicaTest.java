@@ -15,6 +15,7 @@ import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import io.clusterjar.testing.ScriptedUpstream;
+import io.clusterjar.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica whose central server replicates a command that the machine cannot execute. */
@@ -120,12 +122,7 @@ class StoppedReplicaTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({
-        "MSETEX 1 price secret EX 3600, MSETEX, false",
-        "INCR count;MSETEX 1 price secret, MSETEX, false",
-        "INCR count;SELECT 1;SET other 1;SELECT 0;SET price secret;SELECT 20;SET far 1, SELECT, false",
-        "INCR count;SET price secret;SELECT 20;SET far 1, SELECT, true"
-    })
+    @TieredSource(value = {"INCR count;MSETEX 1 price secret, MSETEX, false", "INCR count;SET price secret;SELECT 20;SET far 1, SELECT, true"}, addsLong = {"MSETEX 1 price secret EX 3600, MSETEX, false", "INCR count;SELECT 1;SET other 1;SELECT 0;SET price secret;SELECT 20;SET far 1, SELECT, false"})
     void shouldKeepItsLastDataAndResumeWithoutAGapWhenItsOptionsAreCorrected(
             String commands, String reported, boolean offHeap) throws IOException {
         try (EmbeddedRedis central = central();
@@ -316,9 +313,13 @@ class StoppedReplicaTest {
         }
     }
 
+    static List<ServerVersion> versions() {
+        return Tier.isLong() ? List.of(ServerVersion.values()) : List.of(ServerVersion.REDIS_8_8);
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("versions")
     void shouldHaveNoReasonWhenARealServerReplicatesOrdinaryWritesAndFailsOver(ServerVersion version) {
         RealServer server = RealServer.valueOf(version.name());
         try (RealRedis first = RealRedis.start(server, "--repl-diskless-sync-delay", "0");

@@ -88,7 +88,7 @@ class TransactionInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"embedded, REDIS_8_8, G1", "edge, REDIS_8_8, G1", "edge, VALKEY_9_1, Serial"})
+    @TieredSource(value = "edge, REDIS_8_8, G1", addsLong = {"embedded, REDIS_8_8, G1", "edge, VALKEY_9_1, Serial"})
     void shouldRefuseToQueueWhenTheHeapIsNearlyFull(String kind, String version, String collector) throws Exception {
         List<String> options = List.of(
                 "-Xmx48m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");

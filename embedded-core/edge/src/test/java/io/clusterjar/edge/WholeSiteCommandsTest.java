@@ -116,7 +116,7 @@ class WholeSiteCommandsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldNotAcknowledgeAnIndexThatTheReplicasOfAnotherShardLack() {
         cutOffReplicasOfAnotherShard();
 
@@ -132,7 +132,6 @@ class WholeSiteCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks(@TempDir Path directory) {
         site.close();
         start(EdgeRedis.builder(directory).confirmReplies(false));

@@ -68,6 +68,7 @@ class ChangedMachineTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAdoptAMachineWhosePeersListItInsteadOfADeadOne() throws Exception {
         try (LoopbackSite site = newSite(2)) {
             site.start();

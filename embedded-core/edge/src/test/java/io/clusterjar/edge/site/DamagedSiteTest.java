@@ -22,6 +22,7 @@ class DamagedSiteTest {
     private static final int KEYS = 30;
 
     @Test
+    @Tag("long")
     void shouldRecoverBothNodesOfADamagedMachineFromItsPeers(@TempDir Path directory) throws Exception {
         List<EdgeEvent> events = new CopyOnWriteArrayList<>();
         try (LoopbackSite site = new LoopbackSite(directory, machine -> machine.listener(events::add))) {

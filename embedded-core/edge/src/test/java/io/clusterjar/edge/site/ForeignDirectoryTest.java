@@ -45,6 +45,7 @@ class ForeignDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldServeEveryKeyAndNameTheCopyWhenOneHasACopyOfTheOthersDirectory() throws Exception {
         try (LoopbackSite site = newSite()) {
             fillAndStop(site, "ours");

@@ -3,6 +3,7 @@ package io.clusterjar.edge.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -35,7 +36,7 @@ class MoveToRealServersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7_2", "REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldTakeOverSlotsWithoutErrorOrLoss(RealServer version, @TempDir Path directory) throws Exception {
         String options = "--cluster-enabled yes --cluster-node-timeout 5000"
                 + " --repl-diskless-sync-delay 0 --requirepass %1$s --masterauth %1$s";

@@ -8,6 +8,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.Storage;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -41,7 +42,7 @@ class RealServerLoadsFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7_2", "REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldLoadTheAofAndAppendWhatTheMachineLoads(RealServer version) throws Exception {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             edge.client().set("stock", "7");
@@ -65,7 +66,7 @@ class RealServerLoadsFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7_2", "REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldAdoptTheIdentityOfANodeOfASite(RealServer version) throws Exception {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder()
                 .unformed(1)

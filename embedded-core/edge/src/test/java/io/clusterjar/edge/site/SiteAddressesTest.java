@@ -4,6 +4,7 @@ import static io.clusterjar.edge.site.WritingApplication.PORT;
 import static io.clusterjar.testing.OptionalProgram.NFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.site.NetworkedSite.Machine;
 import io.clusterjar.edge.site.NetworkedSite.Network;
 import io.clusterjar.testing.Poll;
@@ -48,17 +49,7 @@ class SiteAddressesTest {
     }
 
     @ParameterizedTest(name = "{0}, bind {1}, peers by {2}, own name {3}, announces {4}, TLS {5}")
-    @CsvSource(delimiter = '|', textBlock = """
-            IPV4 | 0.0.0.0     | address | H         | '' | false
-            IPV4 | * -::*      | name    | H         | '' | true
-            IPV4 | 127.0.0.1 H | address | H         | '' | false
-            IPV4 | SECOND H    | name    | H         | '' | false
-            IPV6 | ::          | address | H         | '' | false
-            NAT  | 0.0.0.0     | address | H         | '' | false
-            IPV4 | H SECOND    | name    | SECOND    | '' | false
-            IPV4 | 0.0.0.0     | name    | 127.0.1.1 | H  | false
-            IPV4 | 0.0.0.0     | name    | 127.0.1.1 | '' | false
-            """)
+    @TieredSource(value = "IPV4, * -::*, name, H, '', true", addsLong = {"IPV4, 0.0.0.0, address, H, '', false", "IPV4, 127.0.0.1 H, address, H, '', false", "IPV4, SECOND H, name, H, '', false", "IPV6, ::, address, H, '', false", "NAT, 0.0.0.0, address, H, '', false", "IPV4, H SECOND, name, SECOND, '', false", "IPV4, 0.0.0.0, name, 127.0.1.1, H, false", "IPV4, 0.0.0.0, name, 127.0.1.1, '', false"})
     void shouldRedirectToReachableAddressesThroughRestartsAndAFailover(
             Network network, String bind, String peers, String ownName, String announced, boolean tls)
             throws Throwable {
@@ -86,6 +77,7 @@ class SiteAddressesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFollowAChangeOfAddressWhileRunningAndAfterAKill() throws Throwable {
         site.build(Network.IPV4, false);
         run(() -> {
@@ -113,6 +105,7 @@ class SiteAddressesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRepairLoopbackAddressesInTheFilesDuringARollingRestart() throws Throwable {
         site.build(Network.IPV4, false);
         run(() -> {
@@ -129,12 +122,7 @@ class SiteAddressesTest {
 
     /** Only the first machine has the fault, so the others must wait for it. */
     @ParameterizedTest(name = "bind {0}, own name {1}, announces {2}")
-    @CsvSource(delimiter = '|', textBlock = """
-            NAME    | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
-            H       | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
-            0.0.0.0 | H         | SECOND    | 1 | announces 192.168.50.1     | cluster-announce-ip
-            0.0.0.0 | H         | 127.0.0.1 | 1 | announces 127.0.0.1        | cluster-announce-ip
-            """)
+    @TieredSource(value = "NAME, 127.0.1.1, '', 0, m1 resolves to 127.0.1.1, hosts file", addsLong = {"H, 127.0.1.1, '', 0, m1 resolves to 127.0.1.1, hosts file", "0.0.0.0, H, SECOND, 1, announces 192.168.50.1, cluster-announce-ip", "0.0.0.0, H, 127.0.0.1, 1, announces 127.0.0.1, cluster-announce-ip"})
     void shouldNameTheCauseAndFormOnlyOnceItIsCorrected(
             String bind, String ownName, String announced, int reporter, String cause, String remedy) throws Throwable {
         site.build(Network.IPV4, false);
@@ -156,6 +144,7 @@ class SiteAddressesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFormOnlyOnceAMachineBehindNatReachesItsOwnPorts() throws Throwable {
         site.build(Network.NAT, false);
         Machine faulty = machines.get(0);
@@ -174,6 +163,7 @@ class SiteAddressesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNameTheBusPortsWhileTheyAreClosed() throws Throwable {
         site.build(Network.IPV4, false);
         Machine faulty = machines.get(0);
@@ -189,6 +179,7 @@ class SiteAddressesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReportRedirectsToLoopbackAndTwoEntriesForOneMachine() throws Throwable {
         site.build(Network.IPV4, false);
         Machine machine = machines.get(0);

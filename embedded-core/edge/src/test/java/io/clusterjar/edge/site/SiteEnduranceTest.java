@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.clusterjar.edge.Machines;
 import io.clusterjar.runtime.LockstepClocks;
+import io.clusterjar.testing.Tier;
 import io.clusterjar.testing.endurance.BrokenPeer;
 import io.clusterjar.testing.endurance.BrokenPeer.Failure;
 import io.clusterjar.testing.endurance.Endurance;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteEnduranceTest {
     /** The least that remain: three nodes dial six, or six dial three. */
     private static final int DIALS_PER_SECOND = 18;
+
+    private static final Set<Failure> FAILURES =
+            Tier.isLong() ? EnumSet.range(Failure.REFUSED, Failure.REJECTED) : EnumSet.of(Failure.RESET);
 
     @Test
     @EnabledOnOs(OS.LINUX)
@@ -37,7 +42,7 @@ class SiteEnduranceTest {
                 site.machines.remove(stopped).close();
                 int port = site.port(stopped);
                 ports.addAll(List.of(port, port + 1, port + 2, port + 10_000, port + 10_001, port + 10_002));
-                for (Failure failure : EnumSet.range(Failure.REFUSED, Failure.REJECTED)) {
+                for (Failure failure : FAILURES) {
                     try (BrokenPeer peer = new BrokenPeer(failure, ports)) {
                         assertThatCode(() -> endurance.assertNoGrowth(
                                         peer.counting(DIALS_PER_SECOND, () -> passSecond(site))))

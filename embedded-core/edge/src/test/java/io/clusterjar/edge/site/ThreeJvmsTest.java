@@ -111,6 +111,7 @@ class ThreeJvmsTest {
     }
 
     @Test
+    @Tag("long")
     @Timeout(480)
     void shouldKeepConfirmedWritesWhenAMachineReturnsLateWithAnothersAddressAndADamagedAof() throws Throwable {
         runSite(() -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.TlsDirectory;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import io.clusterjar.runtime.tls.Credentials;
@@ -101,6 +102,7 @@ class TlsSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldConnectToNewPeersWhileItsOwnKeyFileIsUnusable() throws Exception {
         try (LoopbackSite site = new LoopbackSite(directory, machine -> machine.tls(files.path()))) {
             site.machines.add(site.start(0));
@@ -121,7 +123,7 @@ class TlsSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldNameTheMismatchAndRefuseToAcceptALossWhenAMachineReturnsWithOtherCredentials(boolean otherCa)
             throws Exception {
         try (LoopbackSite site = new LoopbackSite(

@@ -50,6 +50,7 @@ class ShortestExamplesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepEveryWriteOfASingleMachine() throws Exception {
         for (Host machine : machines) {
             start(machine, List.of());
@@ -64,6 +65,7 @@ class ShortestExamplesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldDeliverEveryEventOfAnOutboxOnce() throws Exception {
         Host central = startCentral();
         for (Host machine : machines) {

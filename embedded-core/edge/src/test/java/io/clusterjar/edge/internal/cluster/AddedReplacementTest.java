@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
+import io.clusterjar.edge.TieredSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class AddedReplacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 0, 0, 0", "1, 2, 15000, 1000"})
+    @TieredSource(value = "2, 0, 0, 0", addsLong = "1, 2, 15000, 1000")
     void shouldAddNoShardWhenTheMachineIsAReplacement(int replicas, int caller, long downMs, long callDelayMs) {
         formAndCrash(replicas, CrashMode.POWER_LOSS);
         site.run(downMs);
@@ -39,6 +40,7 @@ class AddedReplacementTest {
 
     /** Gossip omits a node that refuses connections, so the replacement never learns its ID. */
     @Test
+    @Tag("long")
     void shouldReplaceAMachineWhenItsPortsRefuseConnections() {
         formAndCrash(1, CrashMode.PROCESS);
         site.run(15_000);
@@ -60,6 +62,7 @@ class AddedReplacementTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEndAStoredAdditionWhenThePeersOfTheAddedMachineAreCorrected() {
         addWhileAListedMachineIsForgotten();
 
@@ -69,6 +72,7 @@ class AddedReplacementTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEndAStoredAdditionWhenAnOlderMemberIsAdded() {
         addWhileAListedMachineIsForgotten();
 

@@ -8,6 +8,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
 import io.clusterjar.Plane;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.site.backup.TransferRequest;
 import io.clusterjar.engine.util.Bytes;
 import java.io.IOException;
@@ -37,6 +38,7 @@ class BackupSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldGiveUpAndKeepTheOldFileWhenEveryPauseEndsEarly() throws IOException {
         start(3);
         Files.writeString(file(), "previous");
@@ -70,7 +72,7 @@ class BackupSimulationTest extends TransferFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PAUSE", "SNAPSHOT", "READ"})
+    @TieredSource(value = "SNAPSHOT", addsLong = {"PAUSE", "READ"})
     void shouldStartAgainWhenAMachineCrashes(String request) throws IOException {
         start(3);
         writeRounds(1);
@@ -118,6 +120,7 @@ class BackupSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldFailWhenAShardHasNoMaster() {
         start(3);
         site.crash(1, CrashMode.PROCESS);
@@ -131,6 +134,7 @@ class BackupSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldHaveEachKeyOnceAndNoStateOfTheSiteWhenAMachineIsBeingAdded() throws IOException {
         start(4);
         execute("SET", OUTBOX_KEY, "event");

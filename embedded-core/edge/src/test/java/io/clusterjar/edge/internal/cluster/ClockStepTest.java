@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
+import io.clusterjar.edge.TieredSource;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClockStepTest {
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(longs = {-3600, 3600})
+    @TieredSource(value = "-3600", addsLong = "3600")
     void shouldFailOverInTheUsualTimeWhenTheClockStepsAroundACrash(long stepSeconds) {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             site.cluster.nodes().forEach(node -> node.clock().skew(Duration.ofSeconds(stepSeconds)));

@@ -9,6 +9,7 @@ import io.clusterjar.Plane;
 import io.clusterjar.RedisModule;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.CapturedLog;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
@@ -189,7 +190,8 @@ class ConfirmedRepliesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = 1)
+    @Tag("slow")
+    @TieredSource(value = "200", addsLong = "1")
     void shouldSlowWritersDownWhenTheyOutrunTheReplicas(int writers) {
         start(true, 3);
         try (Fault _ =
@@ -205,13 +207,6 @@ class ConfirmedRepliesTest {
             loaders.forEach(loader ->
                     assertThat(loader.after(1)).hasSize(1400 / writers).containsOnly("OK"));
         }
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(ints = 200)
-    void shouldSlowManyWritersDown(int writers) {
-        shouldSlowWritersDownWhenTheyOutrunTheReplicas(writers);
     }
 
     @Test
@@ -322,7 +317,7 @@ class ConfirmedRepliesTest {
         assertThat(site.health(0).reasons()).singleElement().asString().contains("confirms its replies, but");
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldAddAMachine() {
         start(true, 4);

@@ -91,6 +91,7 @@ class CopiedDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFailOverWithoutTheCopyWhenTheOriginalCrashes() {
         formAndCopy(4);
         start(copy);
@@ -104,6 +105,7 @@ class CopiedDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldWithdrawTheCopyFirstWhenTheOriginalBootsLate() {
         formAndCopy(3);
         crash(ORIGINAL);
@@ -118,6 +120,7 @@ class CopiedDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheCopyOutWhenOnlyAnotherMachineReachesTheOriginal() {
         formAndCopy(3);
         Fault partition = inject("partition " + names(ORIGINAL) + " " + names(copy));
@@ -130,6 +133,7 @@ class CopiedDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldWithdrawTheCopyWhenAnIsolatedOriginalReturns() {
         formAndCopy(3);
         Fault partition = inject("partition " + names(ORIGINAL) + " rest");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.node.DamagedFiles;
 import io.clusterjar.engine.port.disk.Disk;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class DamagedShardTest {
     private static final long WAIT_MS = 25_000;
 
     @ParameterizedTest
-    @CsvSource({"2, false", "0, false", "1, true"})
+    @TieredSource(value = "2, false", addsLong = {"0, false", "1, true"})
     void shouldStayDownUntilTheLossIsAcceptedWhenEveryCopyIsDamaged(int replicas, boolean everyShard) {
         try (SimulatedSite site = formed(replicas)) {
             List<ClusterNode> damaged = everyShard ? site.cluster.nodes() : copiesOf(site, "a");
@@ -41,6 +42,7 @@ class DamagedShardTest {
     }
 
     @Test
+    @Tag("long")
     void shouldStayDownWhenOneCopyIsDamagedAndTheOtherIsLost() {
         try (SimulatedSite site = formed(1)) {
             List<ClusterNode> copies = copiesOf(site, "a");
@@ -86,6 +88,7 @@ class DamagedShardTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotWaitForDamagedFilesThatTheSiteHasReplaced() {
         try (SimulatedSite site = formed(1)) {
             ClusterNode other = site.cluster.masterOf("b");

@@ -9,6 +9,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.deployment.OperationalState;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ class FormationSimulationTest {
     void shouldConvergeWithoutWipingACopyForManySeeds() {
         long first = Long.getLong("clusterjar.test.seed", 4);
         Map<Long, AssertionError> failures = new TreeMap<>();
-        for (long seed = first; seed < first + Long.getLong("clusterjar.test.seeds", 40); seed++) {
+        for (long seed = first; seed < first + Long.getLong("clusterjar.test.seeds", Tier.select(4, 4, 40)); seed++) {
             try {
                 new Run(seed).check();
             } catch (AssertionError e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HandoverTest {
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(ints = {0, 2_000, 6_000, 25_000})
+    @TieredSource(value = "6000", addsLong = {"0", "2000", "25000"})
     void shouldKeepPlainWritesWhenTheReplicationLinkDiedSilentlyBeforeTheClose(int silentMs) throws Exception {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {
             site.run(10_000);
@@ -39,7 +40,7 @@ class HandoverTest {
 
     /** A master stalls while its only replica is away. That must not let the replica replace it on its return. */
     @ParameterizedTest
-    @Tag("slow")
+    @Tag("long")
     @ValueSource(longs = {1, 2})
     void shouldKeepPlainWritesThroughARollingRestartWithOneReplica(long seed) throws Exception {
         try (SimulatedSite site = new SimulatedSite(seed, 3, 3, 1, ServerVersion.REDIS_7_2)) {

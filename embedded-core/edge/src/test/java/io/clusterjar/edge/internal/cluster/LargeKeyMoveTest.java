@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +44,7 @@ class LargeKeyMoveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
+    @TieredSource(value = "1", addsLong = "0")
     void shouldHaveEachElementOnceAfterACrashOfEitherSide(int machine) {
         run.crash(machine, CrashMode.PROCESS);
         run.finish(2, -1);

@@ -8,6 +8,7 @@ import io.clusterjar.CutMode;
 import io.clusterjar.Fault;
 import io.clusterjar.Plane;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.edge.TieredSource;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class MembershipSimulationTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({"3, 1, 0", "3, 2, 0", "3, 1, 12000", "2, 1, 12000"})
+    @TieredSource(value = "3, 2, 0", addsLong = {"3, 1, 0", "3, 1, 12000", "2, 1, 12000"})
     void shouldKeepAllSlotsServedAndAllWritesInARollingRestart(int machines, int replicas, long pauseMs)
             throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(machines, replicas)) {
@@ -84,7 +85,7 @@ class MembershipSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "2, false", "0, false", "1, true"})
+    @TieredSource(value = "1, true", addsLong = {"1, false", "2, false", "0, false"})
     @Tag("slow")
     void shouldAddAndRemoveAMachineThatTheOthersDoNotList(int replicas, boolean crashed) {
         try (SimulatedSite site = new SimulatedSite(7, 4, 3, replicas, ServerVersion.REDIS_7_2)) {

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.runtime.os.NameResolver;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ObserverEnduranceTest {
     @ParameterizedTest
-    @CsvSource({"REFUSED, 60000", "RESET, 60000", "SILENT, 1", "REJECTED, 60000"})
+    @TieredSource(value = "RESET, 60000", addsLong = {"REFUSED, 60000", "SILENT, 1", "REJECTED, 60000"})
     void shouldNotGrowWhenAPeerFails(Failure failure, int timeoutMs, @TempDir Path directory) throws Exception {
         var options = new SocketConnection.Options(
                 timeoutMs, 1000, new SocketConnection.Login(List.of("secret"), true), null);

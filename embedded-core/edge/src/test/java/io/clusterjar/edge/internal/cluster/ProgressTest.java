@@ -6,6 +6,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.CapturedLog;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.config.SimulatedDisk;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
@@ -77,7 +78,7 @@ class ProgressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " maxBytes=3000 gap=100ms"})
+    @TieredSource(value = "''", addsLong = " maxBytes=3000 gap=100ms")
     void shouldReplaceAMasterWhenEachAttemptToSendAValueFails(String slices) {
         start(false, 0);
         disturbLinks("close-after", " bytes=100000");
@@ -91,7 +92,7 @@ class ProgressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldKeepAMasterWhileAValueOrASnapshotCrossesASlowLink(boolean snapshot) {
         start(false, 0);
         assertKeepsItsMaster(() -> {
@@ -104,6 +105,7 @@ class ProgressTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepAMasterWhileItWritesALargeSnapshot() {
         start(false, 1000);
         IntStream.range(0, 25).forEach(key -> shard.confirm("SET", key + "{b}", "x"));
@@ -111,6 +113,7 @@ class ProgressTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepAMasterWhileItsReplicasWaitForAnAofRewrite() {
         start(false, 1000);
         IntStream.range(0, 35).forEach(key -> shard.confirm("SET", key + "{b}", "x"));
@@ -131,7 +134,7 @@ class ProgressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldStopElectingAndReportItWhenNoCopyCanWriteASnapshot(boolean confirmsReplies) {
         start(confirmsReplies, 0);
         storeNoise(DataPathFaults.SPILLING_BYTES);
@@ -168,6 +171,7 @@ class ProgressTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotElectForEverWhenEachMasterFailsAtItsFirstLargeValue() {
         start(false, 0);
         for (ClusterNode node : List.of(shard.master, shard.first)) {

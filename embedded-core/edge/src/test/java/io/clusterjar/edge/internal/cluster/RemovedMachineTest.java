@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,7 +32,7 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, true", "1, true", "2, false"})
+    @TieredSource(value = "2, true", addsLong = {"1, true", "2, false"})
     void shouldKeepEveryCopyWhenARemovedMachineRunsAndStops(int replicas, boolean wasOff) {
         form(4, 4, replicas);
         remove(REMOVED, wasOff);
@@ -45,6 +46,7 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {false, true})
     void shouldGiveItNoCopyWhenAnotherMachineIsDownOrReplaced(boolean replaced) {
         form(4, 4, 2);
@@ -85,6 +87,7 @@ class RemovedMachineTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRemoveAMachineWhenItHasStoppedWithoutBeingAdded() {
         form(4, 3, 1);
         remove(2, false);
@@ -99,6 +102,7 @@ class RemovedMachineTest {
     }
 
     @Test
+    @Tag("long")
     void shouldUseItWhenADeadMachineIsRemovedFromASiteOfMinimumSize() {
         form(4, 4, 2);
         remove(REMOVED, true);
@@ -112,7 +116,7 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 0", "false, 40000", "true, 0"})
+    @TieredSource(value = "false, 0", addsLong = {"false, 40000", "true, 0"})
     void shouldAddItAgainWhenThatIsRequested(boolean emptied, long delayMs) {
         form(4, 4, 1);
         remove(REMOVED, true);
@@ -125,6 +129,7 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(booleans = {false, true})
     void shouldAddAMachineWhenTheOthersHaveJustForgottenIt(boolean isListed) {
         form(4, isListed ? 4 : 3, 1);

@@ -9,6 +9,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.List;
@@ -56,6 +57,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheNewWritesWhenAShardThatWasGivenUpReturns() {
         try (ResizedSite run = growing(2, 0)) {
             run.addLastMachine();
@@ -78,6 +80,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotTakeSlotsBackFromATargetThatHasFinishedButDoesNotServe() {
         try (ResizedSite run = growing(3, 2)) {
             run.addLastMachine();
@@ -97,6 +100,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldPromoteAReplicaWhenANewMasterReturnsWithTheDiskOfAFreeNode() {
         try (ResizedSite run = growing(3, 1)) {
             run.start(3);
@@ -113,7 +117,7 @@ class ResizeRecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, REDIS_7_2", "2, VALKEY_9_1"})
+    @TieredSource(value = "1, REDIS_7_2", addsLong = "2, VALKEY_9_1")
     void shouldPromoteAReplicaWhenItsMasterReturnsWithTheDiskOfAReplica(int replicas, ServerVersion version) {
         try (ResizedSite run = new ResizedSite(1, 3, 3, replicas, builder -> builder.version(version))) {
             ClusterNode promoted = run.site.nodes(0).get(1);
@@ -134,6 +138,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEndARemovalWhenTheEmptiedMasterRestartsWithoutItsReplicas() {
         try (ResizedSite run = new ResizedSite(1, 4, 4, 2, builder -> {})) {
             run.request(3, false);
@@ -152,6 +157,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepEveryShardOnEnoughMachinesWhileOneLeaves() {
         // It reads every copy at one instant, which a master that confirms its replies would delay.
         try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> SimulatedSite.confirmReplies(builder, false))) {
@@ -178,6 +184,7 @@ class ResizeRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEmptyTheCopyOfAnEmptiedShardWhenItReturnsFromAnOldDisk() {
         try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> {})) {
             ClusterNode emptied = run.owners().stream()

@@ -13,9 +13,11 @@ import io.clusterjar.engine.site.slots.SlotMove;
 import io.clusterjar.engine.site.slots.SlotRecord;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,7 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ResizeSimulationTest {
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 0);
-        return LongStream.range(first, first + Long.getLong("clusterjar.test.seeds", 4));
+        return LongStream.range(first, first + Long.getLong("clusterjar.test.seeds", Tier.select(2, 2, 4)));
+    }
+
+    static Stream<InjectedBug> rules() {
+        return Stream.of(InjectedBug.values())
+                .filter(rule -> rule.name().startsWith("SITE_MOVE_"))
+                .filter(rule -> Tier.isLong() || rule == InjectedBug.SITE_MOVE_DELETES_UNCONFIRMED);
     }
 
     @ParameterizedTest
@@ -39,7 +47,7 @@ class ResizeSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = InjectedBug.class, names = "SITE_MOVE_.*", mode = EnumSource.Mode.MATCH_ALL)
+    @MethodSource("rules")
     void shouldLoseAConfirmedWriteOnlyWhenARuleIsBroken(InjectedBug rule) {
         challenge(rule, false);
 

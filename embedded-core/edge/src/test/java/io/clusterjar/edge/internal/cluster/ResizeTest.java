@@ -201,7 +201,7 @@ class ResizeTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldReplicateTheRecordWhenItsCommandsAreDisabled() {
         try (ResizedSite run = new ResizedSite(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.internal.transfer.LiveRestore;
 import io.clusterjar.internal.deployment.Server;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldRefuseAnElementAboveATenthOfTheHeapInTheFileOrTheOldData(boolean inFile) {
         startWithNewerData();
         execute("RPUSH", "scans", "x".repeat(2_000_000));
@@ -62,6 +63,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldSpreadTheMastersOnlyAfterTheRestore() throws Exception {
         startWithNewerData();
         site.close(1);
@@ -96,7 +98,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"HOLD", "CLEAR", "WRITE"})
+    @TieredSource(value = "WRITE", addsLong = {"HOLD", "CLEAR"})
     void shouldFinishTheRestoreWhenAMachineRestarts(String request) throws IOException {
         startWithNewerData();
         site.run(1000);
@@ -152,6 +154,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldChangeNothingWhenAShardCannotConfirmWrites() {
         startWithNewerData();
         site.run(1000);
@@ -166,6 +169,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldNameTheOldDataWhenTheSiteFailsForGoodDuringARestore() throws IOException {
         startWithNewerData();
         before("WRITE", 2, node -> {
@@ -227,6 +231,7 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldWaitForAFullHeapAndUndoDespiteIt() throws IOException {
         startWithNewerData();
         setHeapFull(true);

@@ -3,7 +3,9 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.internal.monitor.StopAdvice.Kind;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,7 +25,7 @@ class RollingRestartTest {
     /** An even seed has one replica, and an odd one two. */
     static LongStream seeds() {
         String[] ends =
-                System.getProperty("clusterjar.test.rollingSeeds", "2-3").split("-", -1);
+                System.getProperty("clusterjar.test.rollingSeeds", Tier.select("3", "3", "2-3")).split("-", -1);
         return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }
 
@@ -37,7 +39,7 @@ class RollingRestartTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @Tag("slow")
+    @Tag("long")
     @MethodSource("seeds")
     void shouldKeepWritingWhenAResyncOutlastsTheHandover(long seed) throws InterruptedException {
         try (RollingRestart restart = new RollingRestart(seed, 1 + (int) (seed % 2), SLOW_RESYNC_MS)) {
@@ -90,13 +92,7 @@ class RollingRestartTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({
-        "3, 2, SAFE, true",
-        "3, 2, SAFE, false",
-        "3, 1, UNSAFE, true",
-        "2, 1, UNSAFE, false",
-        "3, 0, UNSAFE, false"
-    })
+    @TieredSource(value = "3, 2, SAFE, true", addsLong = {"3, 2, SAFE, false", "3, 1, UNSAFE, true", "2, 1, UNSAFE, false", "3, 0, UNSAFE, false"})
     void shouldStopAWholeSitePromptly(int machines, int replicas, Kind advice, boolean atOnce) {
         try (SimulatedSite site = SimulatedSite.formed(machines, replicas)) {
             site.run(5000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,13 +39,7 @@ class SettledSiteTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "config node-4 name=maxmemory value=1 | rejects writes",
-                "skew node-7 offset=2h | clock of 127.0.0.1:7006",
-                "partition node-1 node-7,node-8,node-9 planes=client | unreachable"
-            })
+    @TieredSource(value = "config node-4 name=maxmemory value=1, rejects writes", addsLong = {"skew node-7 offset=2h, clock of 127.0.0.1:7006", "partition node-1 node-7,node-8,node-9 planes=client, unreachable"})
     void shouldReportAFaultOfAnotherMachineBeforeTheNextObservation(String fault, String reason) {
         try (SimulatedSite site = settled()) {
             awaitObservation(site);
@@ -57,6 +52,7 @@ class SettledSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReportTheCrashOfAnotherMachinesReplicaBeforeTheNextObservation() {
         try (SimulatedSite site = settled()) {
             awaitObservation(site);
@@ -86,6 +82,7 @@ class SettledSiteTest {
 
     /** Two replicas move. Gossip and the patience of the planner would need more than three node timeouts for that. */
     @Test
+    @Tag("long")
     void shouldAddAMachineWithoutWaitingForGossip() {
         try (SimulatedSite site = new SimulatedSite(1, 4, 3, 2, ServerVersion.REDIS_7_2)) {
             IntStream.range(0, 3).forEach(machine -> site.start(machine, false));

@@ -10,6 +10,7 @@ import io.clusterjar.edge.internal.client.CallOptions;
 import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +42,7 @@ class SiteLostEventsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("clusterjar.test.eventSeeds", 2));
+        return LongStream.range(Tier.select(1, 1, 0), Long.getLong("clusterjar.test.eventSeeds", 2));
     }
 
     @ParameterizedTest

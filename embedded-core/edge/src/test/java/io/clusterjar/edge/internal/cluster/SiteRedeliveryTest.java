@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.internal.client.CallOptions;
 import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.engine.config.QueueLimits;
@@ -30,7 +31,7 @@ class SiteRedeliveryTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @TieredSource(value = "LOST_DISK", addsLong = {"FAILOVER", "RESIZE"})
     void shouldSendLostEventsAgainOnceAndInTheOrderOfEachKey(Change change) {
         try (SimulatedSite site = start(Long.getLong("clusterjar.test.eventSeed", 0) + change.ordinal());
                 SimulatedOutbox outbox = new SimulatedOutbox(site)) {

@@ -8,6 +8,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ class SiteScenariosTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldReplaceAMasterForGoodBehindAFirewall(boolean stateful) {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -137,7 +138,7 @@ class SiteScenariosTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(ints = {1, 2})
+    @TieredSource(value = "2", addsLong = "1")
     void shouldKeepEveryMasterWhenOneLinkIsBroken(int replicas) {
         try (SimulatedSite site = SimulatedSite.formed(3, replicas)) {
             confirmEveryKey(site);
@@ -191,7 +192,7 @@ class SiteScenariosTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"full-heap node-4,node-5,node-6", "config node-4 name=maxmemory value=1"})
+    @TieredSource(value = "full-heap node-4,node-5,node-6", addsLong = "config node-4 name=maxmemory value=1")
     void shouldGiveAReasonWhenTheMasterOfAnotherMachineRejectsWrites(String fault) {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -263,7 +264,7 @@ class SiteScenariosTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({"REDIS_7_2, true", "REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
+    @TieredSource(value = "REDIS_7_2, true", addsLong = {"REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
     void shouldNameTheRemedyWhenAMasterReturnsAsTheReplicaOfAMissingMachine(ServerVersion version, boolean returns)
             throws InterruptedException {
         // Unless the machine returns, a shard has no second copy to confirm a write with.

@@ -2,7 +2,9 @@ package io.clusterjar.edge.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.testing.Tier;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +24,8 @@ class SiteSimulationTest {
     private static final SiteOracle.Totals TOTALS = new SiteOracle.Totals();
 
     static LongStream seeds() {
-        return Arrays.stream(System.getProperty(SEEDS, "0-10,560,677,11330,20782,30608,42297,200257,300012")
+        String ranges = Tier.isLong() ? "0-10,560,677,11330,20782,30608,42297,200257,300012" : "560,677,200257";
+        return Arrays.stream(System.getProperty(SEEDS, ranges)
                         .split(",", -1))
                 .map(range -> range.split("-", -1))
                 .flatMapToLong(
@@ -44,31 +47,14 @@ class SiteSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = 109)
+    @TieredSource(value = "109", addsLong = "21")
     void shouldKeepConfirmedWritesWhenACopyLags(long seed) throws InterruptedException {
         requireNone(checkTheme(seed, null));
     }
 
     @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(longs = 21)
-    void shouldKeepConfirmedWritesWithAnotherSeed(long seed) throws InterruptedException {
-        shouldKeepConfirmedWritesWhenACopyLags(seed);
-    }
-
-    @Tag("slow")
     @ParameterizedTest(name = "[{index}] seed {0}: {1}")
-    @CsvSource({
-        "1, two replicas share a snapshot",
-        "167, a replaced master confirms a DEL",
-        "25, a disk hangs",
-        "4, a firewall drops incoming connections",
-        "29, a machine boots late behind a broken link",
-        "8, an operator reshards",
-        "9, an operator turns the AOF off",
-        "100007, the links of a master drop large packets",
-        "100008, a master has no space for a snapshot"
-    })
+    @TieredSource(value = {"167, a replaced master confirms a DEL", "25, a disk hangs"}, addsLong = {"1, two replicas share a snapshot", "4, a firewall drops incoming connections", "29, a machine boots late behind a broken link", "8, an operator reshards", "9, an operator turns the AOF off", "100007, the links of a master drop large packets", "100008, a master has no space for a snapshot"})
     void shouldKeepTheGuaranteeInEachTheme(long seed, String fault) throws InterruptedException {
         assertThat(checkTheme(seed, null)).as(fault).isNull();
     }
@@ -78,12 +64,7 @@ class SiteSimulationTest {
      */
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({
-        "SITE_CONFIRMS_ALONE, 87",
-        "SITE_NEEDS_NO_WITNESS, 43",
-        "SITE_REPLACES_NEWER_DATA, 43",
-        "SITE_TRUSTS_A_RESTART, 109"
-    })
+    @TieredSource(value = "SITE_TRUSTS_A_RESTART, 109", addsLong = {"SITE_CONFIRMS_ALONE, 87", "SITE_NEEDS_NO_WITNESS, 43", "SITE_REPLACES_NEWER_DATA, 43"})
     void shouldFindALostWriteWhenASafetyRuleIsBroken(InjectedBug bug, long firstSeed) throws InterruptedException {
         Violation found = null;
         for (long tries = 0; found == null && tries < MAX_SEARCHED_SEEDS; tries++) {

@@ -8,6 +8,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.internal.transfer.LiveBackup;
 import io.clusterjar.edge.internal.transfer.LiveRestore;
 import io.clusterjar.internal.client.Reply;
@@ -53,8 +54,7 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1, 2, false", "3, 1, 1, true", "3, 1, 0, true", "2, 1, 1, false", "5, 2, 2, true", "5, 2, 1, false"
-    })
+    @TieredSource(value = "3, 1, 2, false", addsLong = {"3, 1, 1, true", "3, 1, 0, true", "2, 1, 1, false", "5, 2, 2, true", "5, 2, 1, false"})
     void shouldKeepTheDataOfBothSidesUntilOneIsGivenUp(int machines, int cut, int replicas, boolean confirms) {
         split(machines, cut, replicas, confirms);
         assertThat(site.health(0).toString()).contains("may only be cut off", "accept-data-loss");
@@ -79,7 +79,7 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @TieredSource(value = "true", addsLong = "false")
     void shouldKeepConfirmingOnTheMajorityThroughPowerCuts(boolean beforeTheyMeet) {
         split(3, 1, 2, true);
         assertThat(write(others, "new")).isEqualTo(KEYS);
@@ -101,6 +101,7 @@ class SplitSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheCutOffSideWhenTheOthersAreGivenUp() {
         split(3, 1, 2, false);
         write(others, "theirs");
@@ -116,6 +117,7 @@ class SplitSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRestoreTheBackupOfTheSideThatWasGivenUp() {
         split(3, 1, 2, true);
         write(others, "new");
@@ -130,7 +132,7 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, REDIS_7_2", "3, 2, VALKEY_9_1"})
+    @TieredSource(value = "2, 1, REDIS_7_2", addsLong = "3, 2, VALKEY_9_1")
     void shouldKeepBothSidesWhenEachHasAcceptedTheLossOfTheOther(int machines, int replicas, ServerVersion server) {
         version = server;
         split(machines, 1, replicas, false);
@@ -149,6 +151,7 @@ class SplitSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheSidesApartWhenOnlyOneLinkReturns() {
         split(3, 1, 2, true);
         write(others, "new");
@@ -163,7 +166,7 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1, 1", "5, 2, 3", "5, 2, 4"})
+    @TieredSource(value = "3, 1, 1", addsLong = {"5, 2, 3", "5, 2, 4"})
     void shouldFinishAnInterruptedAcceptanceWhenItIsRepeated(int machines, int cut, int renamedNodes) {
         split(machines, cut, 2, false);
         long keys = KEYS.stream().filter(this::isStoredOnCutOffSide).count();
@@ -177,6 +180,7 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {1, 3})
     void shouldKeepTheMajorityWhenItMeetsAnInterruptedAcceptance(int renamedNodes) {
         split(3, 1, 2, true);
@@ -191,6 +195,7 @@ class SplitSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotGiveUpANodeThatCannotStoreItsNewId() {
         split(3, 1, 2, false);
         Fault full = site.cluster.inject(FaultSpec.parse("disk node-2 kind=FULL"));
@@ -205,6 +210,7 @@ class SplitSiteTest {
     }
 
     @Test
+    @Tag("long")
     void shouldContinueFromTheNewestCopyThatIsLeft() {
         form(5, 2, 2, false);
         Fault lag = site.cluster.network().partition(site.nodes(0), nodes(List.of(1, 2, 3, 4)));

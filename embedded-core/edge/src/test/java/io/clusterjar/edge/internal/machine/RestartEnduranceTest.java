@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.NodeState;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Machines;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.testing.endurance.Endurance;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ class RestartEnduranceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UNWRITABLE_DISK, 1000", "MISSING_FILE, 300", "CRASH_AFTER_START, 150"})
+    @TieredSource(value = "CRASH_AFTER_START, 150", addsLong = {"UNWRITABLE_DISK, 1000", "MISSING_FILE, 300"})
     void shouldNotGrowWhenRestartsFail(Obstacle obstacle, int attempts, @TempDir Path directory) throws Exception {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             Machine machine = Machines.of(edge);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Machines;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.TlsDirectory;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.machine.Machine;
@@ -24,7 +25,7 @@ class OutboxEnduranceTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"REFUSED, false", "RESET, false", "REJECTED, false", "REFUSED, true", "REJECTED, true"})
+    @TieredSource(value = "RESET, false", addsLong = {"REFUSED, false", "REJECTED, false", "REFUSED, true", "REJECTED, true"})
     void shouldNotGrowWhenDeliveriesFail(Failure failure, boolean tls) throws Exception {
         try (BrokenPeer peer = new BrokenPeer(failure);
                 EdgeRedis edge = EdgeRedis.builder(directory.resolve("data")).start()) {
