@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica of a central server saves its data before a full resync removes what may exist nowhere else. */
@@ -122,7 +121,9 @@ class BackupBeforeResyncTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = {"disabled, false", "swapdb, true"}, addsLong = {"swapdb, false", "on-empty-db, true"})
+    @TieredSource(
+            value = {"disabled, false", "swapdb, true"},
+            addsLong = {"swapdb, false", "on-empty-db, true"})
     void shouldSaveTheDataWhenTheCentralServerHasOtherKeys(String load, boolean chronicle) throws IOException {
         EdgeRedisBuilder builder = replica().config("repl-diskless-load", load);
         if (chronicle) {

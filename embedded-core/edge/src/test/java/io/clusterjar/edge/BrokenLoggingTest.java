@@ -17,7 +17,6 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a failover and an edge machine in a JVM whose logging set-up throws. */
 @Tag("slow")
@@ -26,7 +25,9 @@ class BrokenLoggingTest {
 
     /** The argument is the logger whose handler throws, or {@code finder} if every look-up fails to link. */
     @ParameterizedTest
-    @TieredSource(value = "finder", addsLong = {"io.clusterjar", "io.clusterjar.node"})
+    @TieredSource(
+            value = "finder",
+            addsLong = {"io.clusterjar", "io.clusterjar.node"})
     void shouldKeepNodesRunningAndReportTheFailureOncePerLogger(String broken, @TempDir Path directory)
             throws Exception {
         List<String> command = OtherJvm.command(

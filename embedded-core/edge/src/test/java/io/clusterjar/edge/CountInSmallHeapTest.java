@@ -16,8 +16,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A start counts events in old data that exceeds its heap, in a JVM that exits at an {@link OutOfMemoryError}. */
 @Tag("slow")
@@ -46,7 +44,13 @@ class CountInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "queue, true, has deleted 200 undelivered events", addsLong = {"value, false, cannot be counted", "key, true, cannot be counted", "element, true, cannot be counted"})
+    @TieredSource(
+            value = "queue, true, has deleted 200 undelivered events",
+            addsLong = {
+                "value, false, cannot be counted",
+                "key, true, cannot be counted",
+                "element, true, cannot be counted"
+            })
     void shouldRestoreWhenTheOldDataExceedsTheHeap(String large, boolean rewritten, String warning) throws Exception {
         try (EdgeRedis edge = startWithOutbox()) {
             edge.backup(directory.resolve("backup.rdb"));

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs an edge application in a JVM of its own. */
 @Tag("slow")
@@ -96,7 +95,8 @@ class EdgeProcessTest {
 
     @Test
     void shouldLockTheDirectoryAndCloseWhenTheProcessIsTerminated() throws IOException, InterruptedException {
-        Process process = OtherJvm.start(JAVA_HOME, List.of("-XX:TieredStopAtLevel=1"), Forgetful.class, directory.toString());
+        Process process =
+                OtherJvm.start(JAVA_HOME, List.of("-XX:TieredStopAtLevel=1"), Forgetful.class, directory.toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
             assertThatThrownBy(() -> EdgeRedis.builder(directory).start())
@@ -119,7 +119,8 @@ class EdgeProcessTest {
     void shouldRefuseOnlyTheRequestWithoutSystemGcWhenTheHeapIsFull(String collector)
             throws IOException, InterruptedException {
         Path log = directory.resolve("gc.log");
-        List<String> options = List.of("-Xmx64m", collector, "-XX:TieredStopAtLevel=1", "-Xloggc:" + log, "-Xlog:all=off:stdout");
+        List<String> options =
+                List.of("-Xmx64m", collector, "-XX:TieredStopAtLevel=1", "-Xloggc:" + log, "-Xlog:all=off:stdout");
         Process process = OtherJvm.start(
                 JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {

@@ -149,7 +149,10 @@ class FullHeapHealthTest {
 
     @Test
     void shouldNotBeReadyWhileKeysFillTheHeap() throws IOException, InterruptedException {
-        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"), ManyKeys.class, directory.toString()))
+        assertThat(outputOf(
+                        List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"),
+                        ManyKeys.class,
+                        directory.toString()))
                 .containsSubsequence(
                         "not ready: node-1: the Java heap has no room for more data. Delete keys, or raise -Xmx",
                         "ready",
@@ -158,7 +161,10 @@ class FullHeapHealthTest {
 
     @Test
     void shouldRefuseAFlushWhenTheHeapCannotKeepTheEvents() throws IOException, InterruptedException {
-        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"), ManyEvents.class, directory.toString()))
+        assertThat(outputOf(
+                        List.of("-Xmx48m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1"),
+                        ManyEvents.class,
+                        directory.toString()))
                 .containsSubsequence("OOM", "sold: 100", "queued: 100");
     }
 

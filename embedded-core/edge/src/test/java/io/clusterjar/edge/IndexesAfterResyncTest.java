@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica keeps its Search indexes through a full resync, although the RDB of a real server has none for it. */
 @Tag("slow")
@@ -63,7 +62,9 @@ class IndexesAfterResyncTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "disabled, false", addsLong = {"swapdb, false", "disabled, true"})
+    @TieredSource(
+            value = "disabled, false",
+            addsLong = {"swapdb, false", "disabled, true"})
     void shouldIndexTheNewDataWhenItHasResyncedAndRestarted(String load, boolean chronicle) throws IOException {
         try (ScriptedUpstream central = new ScriptedUpstream()) {
             EdgeRedisBuilder builder = replicaOf(central).config("repl-diskless-load", load);

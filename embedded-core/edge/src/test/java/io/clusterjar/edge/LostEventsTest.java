@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queued event of a single machine is delivered, kept, or reported as lost. */
 class LostEventsTest {
@@ -218,7 +217,9 @@ class LostEventsTest {
 
     /** Each step is one start. The model knows which events each action deletes. */
     @ParameterizedTest
-    @TieredSource(value = "1", addsLong = {"2", "3"})
+    @TieredSource(
+            value = "1",
+            addsLong = {"2", "3"})
     @Tag("slow")
     void shouldReportExactlyTheMissingEventsWhenActionsAreMixed(long seed) throws Exception {
         Random random = new Random(seed);

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single machine on real sockets and files, under faults that last. */
 @Tag("slow")
@@ -43,7 +41,18 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = {"REFUSED, false, 1000", "TRUNCATED_SNAPSHOT, false, 250"}, addsLong = {"RESET, false, 1000", "SILENT, false, 1000", "REJECTED, false, 1000", "REFUSED, true, 1000", "RESET, true, 250", "SILENT, true, 250", "REJECTED, true, 250", "CORRUPT_SNAPSHOT, false, 250"})
+    @TieredSource(
+            value = {"REFUSED, false, 1000", "TRUNCATED_SNAPSHOT, false, 250"},
+            addsLong = {
+                "RESET, false, 1000",
+                "SILENT, false, 1000",
+                "REJECTED, false, 1000",
+                "REFUSED, true, 1000",
+                "RESET, true, 250",
+                "SILENT, true, 250",
+                "REJECTED, true, 250",
+                "CORRUPT_SNAPSHOT, false, 250"
+            })
     void shouldNotGrowWhenTheCentralServerFails(Failure failure, boolean tls, int attempts) throws Exception {
         try (BrokenPeer central = new BrokenPeer(failure)) {
             Upstream upstream = Upstream.at("127.0.0.1", central.port()).password("secret");
@@ -109,7 +118,9 @@ class MachineEnduranceTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "yes, false", addsLong = {"no, false", "no, true"})
+    @TieredSource(
+            value = "yes, false",
+            addsLong = {"no, false", "no, true"})
     void shouldNotGrowWhenSnapshotsForReplicasFail(String diskless, boolean diskFull) throws Exception {
         builder.config("repl-diskless-sync", diskless).config("repl-diskless-sync-delay", "0");
         builder.config("rdb-key-save-delay", diskFull ? "0" : "10000000"); // the replica leaves during the snapshot

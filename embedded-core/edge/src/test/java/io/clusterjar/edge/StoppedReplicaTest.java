@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,7 +121,15 @@ class StoppedReplicaTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @TieredSource(value = {"INCR count;MSETEX 1 price secret, MSETEX, false", "INCR count;SET price secret;SELECT 20;SET far 1, SELECT, true"}, addsLong = {"MSETEX 1 price secret EX 3600, MSETEX, false", "INCR count;SELECT 1;SET other 1;SELECT 0;SET price secret;SELECT 20;SET far 1, SELECT, false"})
+    @TieredSource(
+            value = {
+                "INCR count;MSETEX 1 price secret, MSETEX, false",
+                "INCR count;SET price secret;SELECT 20;SET far 1, SELECT, true"
+            },
+            addsLong = {
+                "MSETEX 1 price secret EX 3600, MSETEX, false",
+                "INCR count;SELECT 1;SET other 1;SELECT 0;SET price secret;SELECT 20;SET far 1, SELECT, false"
+            })
     void shouldKeepItsLastDataAndResumeWithoutAGapWhenItsOptionsAreCorrected(
             String commands, String reported, boolean offHeap) throws IOException {
         try (EmbeddedRedis central = central();

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Queues reads without end, which {@code maxmemory} does not limit after Redis 7.2. The JVM exits at an
@@ -88,7 +87,9 @@ class TransactionInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "edge, REDIS_8_8, G1", addsLong = {"embedded, REDIS_8_8, G1", "edge, VALKEY_9_1, Serial"})
+    @TieredSource(
+            value = "edge, REDIS_8_8, G1",
+            addsLong = {"embedded, REDIS_8_8, G1", "edge, VALKEY_9_1, Serial"})
     void shouldRefuseToQueueWhenTheHeapIsNearlyFull(String kind, String version, String collector) throws Exception {
         List<String> options = List.of(
                 "-Xmx48m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");

@@ -13,7 +13,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Runs a replica with an outbox against a real central server of each version. */
@@ -25,7 +24,14 @@ class UpstreamVersionsTest {
     private static final String VALUE = "x".repeat(500);
 
     @ParameterizedTest
-    @TieredSource(value = "redis-8.8, REDIS_8_8, true", addsLong = {"redis-7.2, REDIS_7_2, false", "redis-7.4, REDIS_7_4, true", "valkey-8.1, VALKEY_8_1, false", "valkey-9.1, VALKEY_9_1, true"})
+    @TieredSource(
+            value = "redis-8.8, REDIS_8_8, true",
+            addsLong = {
+                "redis-7.2, REDIS_7_2, false",
+                "redis-7.4, REDIS_7_4, true",
+                "valkey-8.1, VALKEY_8_1, false",
+                "valkey-9.1, VALKEY_9_1, true"
+            })
     void shouldReplicateAndDeliverEventsWhenTheMasterIsReal(
             String version, RealServer server, boolean fieldTtls, @TempDir Path directory) throws Exception {
         try (RealRedis real = RealRedis.start(server, "--repl-diskless-sync-delay", "0");

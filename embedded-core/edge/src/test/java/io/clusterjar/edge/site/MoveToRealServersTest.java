@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Follows the manual's steps by which real servers take over a site, while the in-process client writes. */
 @Tag("slow")
@@ -36,7 +35,9 @@ class MoveToRealServersTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(
+            value = "REDIS_7_2",
+            addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldTakeOverSlotsWithoutErrorOrLoss(RealServer version, @TempDir Path directory) throws Exception {
         String options = "--cluster-enabled yes --cluster-node-timeout 5000"
                 + " --repl-diskless-sync-delay 0 --requirepass %1$s --masterauth %1$s";

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real servers skip the checksums in the files of an edge node. */
 @Tag("slow")
@@ -42,7 +41,9 @@ class RealServerLoadsFilesTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(
+            value = "REDIS_7_2",
+            addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldLoadTheAofAndAppendWhatTheMachineLoads(RealServer version) throws Exception {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             edge.client().set("stock", "7");
@@ -66,7 +67,9 @@ class RealServerLoadsFilesTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "REDIS_7_2", addsLong = {"REDIS_8_8", "VALKEY_9_1"})
+    @TieredSource(
+            value = "REDIS_7_2",
+            addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldAdoptTheIdentityOfANodeOfASite(RealServer version) throws Exception {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder()
                 .unformed(1)

@@ -282,7 +282,8 @@ final class Observation {
     List<ClusterNodesEntry> owners() {
         return members().stream()
                 .filter(entry -> !entry.slots().isEmpty())
-                .sorted(Comparator.comparingInt(entry -> entry.slots().getFirst().first()))
+                .sorted(Comparator.comparingInt(
+                        entry -> entry.slots().getFirst().first()))
                 .toList();
     }
 

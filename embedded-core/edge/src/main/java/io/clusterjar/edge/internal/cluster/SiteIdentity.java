@@ -68,8 +68,8 @@ final class SiteIdentity {
                 : strangers(joined, List.of(joined.getFirst().id()));
         return others.isEmpty()
                 ? null
-                : ReasonCode.WRONG_DIRECTORY.because(
-                        joined.getFirst().address() + " and " + others.getFirst().address()
-                                + " belong to different clusters. Correct the peers, or empty the directory of one machine");
+                : ReasonCode.WRONG_DIRECTORY.because(joined.getFirst().address() + " and "
+                        + others.getFirst().address()
+                        + " belong to different clusters. Correct the peers, or empty the directory of one machine");
     }
 }

@@ -22,7 +22,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of a site, with faults between their requests. */
 @Tag("slow")
@@ -72,7 +71,9 @@ class BackupSimulationTest extends TransferFixture {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "SNAPSHOT", addsLong = {"PAUSE", "READ"})
+    @TieredSource(
+            value = "SNAPSHOT",
+            addsLong = {"PAUSE", "READ"})
     void shouldStartAgainWhenAMachineCrashes(String request) throws IOException {
         start(3);
         writeRounds(1);

@@ -194,8 +194,7 @@ class ConfirmedRepliesTest {
     @TieredSource(value = "200", addsLong = "1")
     void shouldSlowWritersDownWhenTheyOutrunTheReplicas(int writers) {
         start(true, 3);
-        try (Fault _ =
-                site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(1_000_000)) {
+        try (Fault _ = site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(1_000_000)) {
             List<Client> loaders = IntStream.range(0, writers)
                     .mapToObj(writer -> new Client().send(bulkLoad(1400 / writers)))
                     .toList();
@@ -212,8 +211,7 @@ class ConfirmedRepliesTest {
     @Test
     void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
         start(true, 3);
-        try (Fault _ =
-                site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
+        try (Fault _ = site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
             new Client().send(bulkLoad(1000));
 
             assertThat(new Client().send("INCR k;INCR k").after(1000)).containsExactly("2", "3");

@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A site in which the only data of a shard may be in files that were set aside. */
 @Tag("slow")
@@ -24,7 +23,9 @@ class DamagedShardTest {
     private static final long WAIT_MS = 25_000;
 
     @ParameterizedTest
-    @TieredSource(value = "2, false", addsLong = {"0, false", "1, true"})
+    @TieredSource(
+            value = "2, false",
+            addsLong = {"0, false", "1, true"})
     void shouldStayDownUntilTheLossIsAcceptedWhenEveryCopyIsDamaged(int replicas, boolean everyShard) {
         try (SimulatedSite site = formed(replicas)) {
             List<ClusterNode> damaged = everyShard ? site.cluster.nodes() : copiesOf(site, "a");

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HandoverTest {
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "6000", addsLong = {"0", "2000", "25000"})
+    @TieredSource(
+            value = "6000",
+            addsLong = {"0", "2000", "25000"})
     void shouldKeepPlainWritesWhenTheReplicationLinkDiedSilentlyBeforeTheClose(int silentMs) throws Exception {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {
             site.run(10_000);

@@ -8,7 +8,6 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.edge.TieredSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Repairs the states in which earlier versions, which resized with {@code MIGRATE}, can have left a site. */
 class InterruptedMigrationTest {
@@ -29,7 +28,15 @@ class InterruptedMigrationTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = {"OPEN, VALKEY_9_1, true", "DUPLICATED, REDIS_7_2, true"}, addsLong = {"OPEN, REDIS_7_2, false", "OPEN_TO_NEW_MACHINE, REDIS_7_2, true", "FAILED_OVER, REDIS_7_2, false", "SOURCE_MARKED, REDIS_7_2, false", "UNCLAIMED, REDIS_7_2, true"})
+    @TieredSource(
+            value = {"OPEN, VALKEY_9_1, true", "DUPLICATED, REDIS_7_2, true"},
+            addsLong = {
+                "OPEN, REDIS_7_2, false",
+                "OPEN_TO_NEW_MACHINE, REDIS_7_2, true",
+                "FAILED_OVER, REDIS_7_2, false",
+                "SOURCE_MARKED, REDIS_7_2, false",
+                "UNCLAIMED, REDIS_7_2, true"
+            })
     void shouldServeEveryKeyFromOneMasterAgain(State state, ServerVersion version, boolean powerCut) {
         boolean confirms = state != State.OPEN_TO_NEW_MACHINE; // a master without replicas would not confirm the key
         try (ResizedSite run = new ResizedSite(

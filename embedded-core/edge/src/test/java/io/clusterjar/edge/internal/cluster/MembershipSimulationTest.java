@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts, adds and removes machines in virtual time. */
 class MembershipSimulationTest {
@@ -22,7 +21,9 @@ class MembershipSimulationTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "3, 2, 0", addsLong = {"3, 1, 0", "3, 1, 12000", "2, 1, 12000"})
+    @TieredSource(
+            value = "3, 2, 0",
+            addsLong = {"3, 1, 0", "3, 1, 12000", "2, 1, 12000"})
     void shouldKeepAllSlotsServedAndAllWritesInARollingRestart(int machines, int replicas, long pauseMs)
             throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(machines, replicas)) {
@@ -85,7 +86,9 @@ class MembershipSimulationTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "1, true", addsLong = {"1, false", "2, false", "0, false"})
+    @TieredSource(
+            value = "1, true",
+            addsLong = {"1, false", "2, false", "0, false"})
     @Tag("slow")
     void shouldAddAndRemoveAMachineThatTheOthersDoNotList(int replicas, boolean crashed) {
         try (SimulatedSite site = new SimulatedSite(7, 4, 3, replicas, ServerVersion.REDIS_7_2)) {

@@ -14,13 +14,14 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The driver's observations of a machine that keeps failing, on blocking sockets like those of the outbox. */
 @Tag("slow")
 class ObserverEnduranceTest {
     @ParameterizedTest
-    @TieredSource(value = "RESET, 60000", addsLong = {"REFUSED, 60000", "SILENT, 1", "REJECTED, 60000"})
+    @TieredSource(
+            value = "RESET, 60000",
+            addsLong = {"REFUSED, 60000", "SILENT, 1", "REJECTED, 60000"})
     void shouldNotGrowWhenAPeerFails(Failure failure, int timeoutMs, @TempDir Path directory) throws Exception {
         var options = new SocketConnection.Options(
                 timeoutMs, 1000, new SocketConnection.Login(List.of("secret"), true), null);

@@ -32,7 +32,9 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "2, true", addsLong = {"1, true", "2, false"})
+    @TieredSource(
+            value = "2, true",
+            addsLong = {"1, true", "2, false"})
     void shouldKeepEveryCopyWhenARemovedMachineRunsAndStops(int replicas, boolean wasOff) {
         form(4, 4, replicas);
         remove(REMOVED, wasOff);
@@ -116,7 +118,9 @@ class RemovedMachineTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "false, 0", addsLong = {"false, 40000", "true, 0"})
+    @TieredSource(
+            value = "false, 0",
+            addsLong = {"false, 40000", "true, 0"})
     void shouldAddItAgainWhenThatIsRequested(boolean emptied, long delayMs) {
         form(4, 4, 1);
         remove(REMOVED, true);

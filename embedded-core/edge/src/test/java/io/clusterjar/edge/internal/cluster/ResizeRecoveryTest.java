@@ -16,7 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a site recovers from lost machines and outdated disks during and after a resize. Runs in virtual time. */
 @Tag("slow")

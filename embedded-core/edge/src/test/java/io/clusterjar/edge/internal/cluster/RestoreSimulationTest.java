@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores of a site, with faults between their requests. */
 @Tag("slow")
@@ -98,7 +97,9 @@ class RestoreSimulationTest extends TransferFixture {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "WRITE", addsLong = {"HOLD", "CLEAR"})
+    @TieredSource(
+            value = "WRITE",
+            addsLong = {"HOLD", "CLEAR"})
     void shouldFinishTheRestoreWhenAMachineRestarts(String request) throws IOException {
         startWithNewerData();
         site.run(1000);

@@ -13,7 +13,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RollingRestartTest {
@@ -24,8 +23,8 @@ class RollingRestartTest {
 
     /** An even seed has one replica, and an odd one two. */
     static LongStream seeds() {
-        String[] ends =
-                System.getProperty("clusterjar.test.rollingSeeds", Tier.select("3", "3", "2-3")).split("-", -1);
+        String[] ends = System.getProperty("clusterjar.test.rollingSeeds", Tier.select("3", "3", "2-3"))
+                .split("-", -1);
         return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }
 
@@ -92,7 +91,9 @@ class RollingRestartTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "3, 2, SAFE, true", addsLong = {"3, 2, SAFE, false", "3, 1, UNSAFE, true", "2, 1, UNSAFE, false", "3, 0, UNSAFE, false"})
+    @TieredSource(
+            value = "3, 2, SAFE, true",
+            addsLong = {"3, 2, SAFE, false", "3, 1, UNSAFE, true", "2, 1, UNSAFE, false", "3, 0, UNSAFE, false"})
     void shouldStopAWholeSitePromptly(int machines, int replicas, Kind advice, boolean atOnce) {
         try (SimulatedSite site = SimulatedSite.formed(machines, replicas)) {
             site.run(5000);

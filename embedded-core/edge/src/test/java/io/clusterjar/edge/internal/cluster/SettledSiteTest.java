@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The drivers of a settled site send few requests, and still react soon to a change. */
 @Tag("slow")
@@ -39,7 +38,12 @@ class SettledSiteTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "config node-4 name=maxmemory value=1, rejects writes", addsLong = {"skew node-7 offset=2h, clock of 127.0.0.1:7006", "partition node-1 node-7,node-8,node-9 planes=client, unreachable"})
+    @TieredSource(
+            value = "config node-4 name=maxmemory value=1, rejects writes",
+            addsLong = {
+                "skew node-7 offset=2h, clock of 127.0.0.1:7006",
+                "partition node-1 node-7,node-8,node-9 planes=client, unreachable"
+            })
     void shouldReportAFaultOfAnotherMachineBeforeTheNextObservation(String fault, String reason) {
         try (SimulatedSite site = settled()) {
             awaitObservation(site);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A site changes between the delivery of events and their loss on the central server. */
 @Tag("slow")
@@ -31,7 +30,9 @@ class SiteRedeliveryTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "LOST_DISK", addsLong = {"FAILOVER", "RESIZE"})
+    @TieredSource(
+            value = "LOST_DISK",
+            addsLong = {"FAILOVER", "RESIZE"})
     void shouldSendLostEventsAgainOnceAndInTheOrderOfEachKey(Change change) {
         try (SimulatedSite site = start(Long.getLong("clusterjar.test.eventSeed", 0) + change.ordinal());
                 SimulatedOutbox outbox = new SimulatedOutbox(site)) {

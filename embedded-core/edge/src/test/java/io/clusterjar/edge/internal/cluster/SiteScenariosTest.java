@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The statements of the guide about a site, one at a time. */
@@ -264,7 +263,9 @@ class SiteScenariosTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "REDIS_7_2, true", addsLong = {"REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
+    @TieredSource(
+            value = "REDIS_7_2, true",
+            addsLong = {"REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
     void shouldNameTheRemedyWhenAMasterReturnsAsTheReplicaOfAMissingMachine(ServerVersion version, boolean returns)
             throws InterruptedException {
         // Unless the machine returns, a shard has no second copy to confirm a write with.

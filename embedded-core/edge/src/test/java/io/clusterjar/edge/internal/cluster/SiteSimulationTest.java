@@ -10,9 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the guarantee of a site under random faults. {@code -Dclusterjar.test.siteSeeds=7,100-199} selects seeds, and
@@ -25,8 +23,7 @@ class SiteSimulationTest {
 
     static LongStream seeds() {
         String ranges = Tier.isLong() ? "0-10,560,677,11330,20782,30608,42297,200257,300012" : "560,677,200257";
-        return Arrays.stream(System.getProperty(SEEDS, ranges)
-                        .split(",", -1))
+        return Arrays.stream(System.getProperty(SEEDS, ranges).split(",", -1))
                 .map(range -> range.split("-", -1))
                 .flatMapToLong(
                         ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])));
@@ -54,7 +51,17 @@ class SiteSimulationTest {
 
     @Tag("slow")
     @ParameterizedTest(name = "[{index}] seed {0}: {1}")
-    @TieredSource(value = {"167, a replaced master confirms a DEL", "25, a disk hangs"}, addsLong = {"1, two replicas share a snapshot", "4, a firewall drops incoming connections", "29, a machine boots late behind a broken link", "8, an operator reshards", "9, an operator turns the AOF off", "100007, the links of a master drop large packets", "100008, a master has no space for a snapshot"})
+    @TieredSource(
+            value = {"167, a replaced master confirms a DEL", "25, a disk hangs"},
+            addsLong = {
+                "1, two replicas share a snapshot",
+                "4, a firewall drops incoming connections",
+                "29, a machine boots late behind a broken link",
+                "8, an operator reshards",
+                "9, an operator turns the AOF off",
+                "100007, the links of a master drop large packets",
+                "100008, a master has no space for a snapshot"
+            })
     void shouldKeepTheGuaranteeInEachTheme(long seed, String fault) throws InterruptedException {
         assertThat(checkTheme(seed, null)).as(fault).isNull();
     }
@@ -64,7 +71,9 @@ class SiteSimulationTest {
      */
     @Tag("slow")
     @ParameterizedTest
-    @TieredSource(value = "SITE_TRUSTS_A_RESTART, 109", addsLong = {"SITE_CONFIRMS_ALONE, 87", "SITE_NEEDS_NO_WITNESS, 43", "SITE_REPLACES_NEWER_DATA, 43"})
+    @TieredSource(
+            value = "SITE_TRUSTS_A_RESTART, 109",
+            addsLong = {"SITE_CONFIRMS_ALONE, 87", "SITE_NEEDS_NO_WITNESS, 43", "SITE_REPLACES_NEWER_DATA, 43"})
     void shouldFindALostWriteWhenASafetyRuleIsBroken(InjectedBug bug, long firstSeed) throws InterruptedException {
         Violation found = null;
         for (long tries = 0; found == null && tries < MAX_SEARCHED_SEEDS; tries++) {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loss of machines is accepted although they are only cut off. Runs in virtual time. */
@@ -54,7 +53,9 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "3, 1, 2, false", addsLong = {"3, 1, 1, true", "3, 1, 0, true", "2, 1, 1, false", "5, 2, 2, true", "5, 2, 1, false"})
+    @TieredSource(
+            value = "3, 1, 2, false",
+            addsLong = {"3, 1, 1, true", "3, 1, 0, true", "2, 1, 1, false", "5, 2, 2, true", "5, 2, 1, false"})
     void shouldKeepTheDataOfBothSidesUntilOneIsGivenUp(int machines, int cut, int replicas, boolean confirms) {
         split(machines, cut, replicas, confirms);
         assertThat(site.health(0).toString()).contains("may only be cut off", "accept-data-loss");
@@ -166,7 +167,9 @@ class SplitSiteTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "3, 1, 1", addsLong = {"5, 2, 3", "5, 2, 4"})
+    @TieredSource(
+            value = "3, 1, 1",
+            addsLong = {"5, 2, 3", "5, 2, 4"})
     void shouldFinishAnInterruptedAcceptanceWhenItIsRepeated(int machines, int cut, int renamedNodes) {
         split(machines, cut, 2, false);
         long keys = KEYS.stream().filter(this::isStoredOnCutOffSide).count();

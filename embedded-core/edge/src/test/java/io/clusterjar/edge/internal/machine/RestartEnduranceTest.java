@@ -14,7 +14,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node whose restarts keep failing. The test replaces the supervisor's thread, to skip its back-off. */
 @Tag("slow")
@@ -26,7 +25,9 @@ class RestartEnduranceTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "CRASH_AFTER_START, 150", addsLong = {"UNWRITABLE_DISK, 1000", "MISSING_FILE, 300"})
+    @TieredSource(
+            value = "CRASH_AFTER_START, 150",
+            addsLong = {"UNWRITABLE_DISK, 1000", "MISSING_FILE, 300"})
     void shouldNotGrowWhenRestartsFail(Obstacle obstacle, int attempts, @TempDir Path directory) throws Exception {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             Machine machine = Machines.of(edge);

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** An outbox whose deliveries keep failing. The test replaces the forwarder's thread, to skip its back-off. */
 @Tag("slow")
@@ -25,7 +24,9 @@ class OutboxEnduranceTest {
     Path directory;
 
     @ParameterizedTest
-    @TieredSource(value = "RESET, false", addsLong = {"REFUSED, false", "REJECTED, false", "REFUSED, true", "REJECTED, true"})
+    @TieredSource(
+            value = "RESET, false",
+            addsLong = {"REFUSED, false", "REJECTED, false", "REFUSED, true", "REJECTED, true"})
     void shouldNotGrowWhenDeliveriesFail(Failure failure, boolean tls) throws Exception {
         try (BrokenPeer peer = new BrokenPeer(failure);
                 EdgeRedis edge = EdgeRedis.builder(directory.resolve("data")).start()) {
