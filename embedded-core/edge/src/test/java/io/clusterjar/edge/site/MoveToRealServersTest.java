@@ -40,9 +40,9 @@ class MoveToRealServersTest {
             addsLong = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldTakeOverSlotsWithoutErrorOrLoss(RealServer version, @TempDir Path directory) throws Exception {
         String options = "--cluster-enabled yes --cluster-node-timeout 5000"
-                + " --repl-diskless-sync-delay 0 --requirepass %1$s --masterauth %1$s";
+                + " --repl-diskless-sync-delay 0 --requirepass " + PASSWORD + " --masterauth " + PASSWORD;
         for (int i = 0; i < LoopbackSite.MACHINES; i++) {
-            servers.add(RealRedis.start(version, options.formatted(PASSWORD).split(" ", -1)));
+            servers.add(RealRedis.start(version, options.split(" ", -1)));
         }
         long count;
         List<NodeLine> embedded;

@@ -93,12 +93,7 @@ class ThreeJvmsTest {
     @Test
     @Timeout(480)
     void shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk() throws Throwable {
-        runSite(() -> {
-            restartEachMachine();
-            survive("kill -9", hosts.get(0), Host::kill, this::start);
-            survive("partition", hosts.get(1), Host::partition, Host::heal);
-            survive("full disk", hosts.get(2), Host::fillDisk, Host::freeDisk);
-        });
+        runSite(this::restartKillPartitionAndFillDisk);
     }
 
     @Test
@@ -107,7 +102,7 @@ class ThreeJvmsTest {
     void shouldKeepReplicatedWritesThroughTheSameFaultsWithOneReplicaAndUnconfirmedReplies() throws Throwable {
         setReplicas(1);
         hosts.forEach(host -> host.confirmsReplies = false);
-        shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk();
+        runSite(this::restartKillPartitionAndFillDisk);
     }
 
     @Test
@@ -270,6 +265,13 @@ class ThreeJvmsTest {
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\n" + lastView + "\n" + String.join("\n", log), e);
         }
+    }
+
+    private void restartKillPartitionAndFillDisk() throws Exception {
+        restartEachMachine();
+        survive("kill -9", hosts.get(0), Host::kill, this::start);
+        survive("partition", hosts.get(1), Host::partition, Host::heal);
+        survive("full disk", hosts.get(2), Host::fillDisk, Host::freeDisk);
     }
 
     private void restartEachMachine() throws Exception {

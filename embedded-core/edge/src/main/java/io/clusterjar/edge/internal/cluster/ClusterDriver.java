@@ -223,7 +223,7 @@ final class ClusterDriver {
                     if (current == null
                             || current.state().compareTo(state) < 0
                             || (current.state() == state && !current.equals(marker))) {
-                        var unused = node.administer("CONFIG", "SET", Marker.PARAMETER, marker.toString());
+                        var _ = node.administer("CONFIG", "SET", Marker.PARAMETER, marker.toString());
                     }
                     removed |= current != null && current.state() == Peer.State.REMOVED;
                 }

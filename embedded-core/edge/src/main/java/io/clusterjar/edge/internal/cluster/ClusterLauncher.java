@@ -45,7 +45,7 @@ public final class ClusterLauncher {
             announceBoundAddress(resolved);
             completed.set(resolved);
         });
-        var unused = builder.spec(); // refuses the options before the directory changes
+        var _ = builder.spec(); // refuses the options before the directory changes
         new SiteDirectory(settings).prepareFor(cluster.replicas());
         DataDirectory.prepareSite(settings, Objects.requireNonNull(completed.get()));
         Machine machine = CertificateRenewal.addTo(Machine.owning(settings, builder.start()));

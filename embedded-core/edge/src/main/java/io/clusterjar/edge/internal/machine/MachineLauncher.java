@@ -58,7 +58,7 @@ public final class MachineLauncher {
     /** Returns the configuration of a standalone node, without starting it. */
     public static ServerConfig configOf(MachineSettings settings) {
         ProductionConfig production = new ProductionConfig(settings);
-        var unused = configure(EmbeddedRedis.builder(), settings, production).spec();
+        var _ = configure(EmbeddedRedis.builder(), settings, production).spec();
         return production.config();
     }
 
