@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -118,6 +119,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeLoadedByRealRedis() throws Exception {
         RealRedis.require(RealServer.REDIS_7_2);
         backUpDuringTransfers(false);
@@ -170,6 +172,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepThePreviousBackupWhenTheNodeCrashesMeanwhile() throws IOException {
         writePreviousBackup();
         try (EdgeRedis edge = startWithAccounts(false)) {
@@ -182,6 +185,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepThePreviousBackupWhenTheMachineClosesMeanwhile() throws IOException {
         writePreviousBackup();
         CompletableFuture<Void> backup;
@@ -194,6 +198,7 @@ class BackupTest {
     }
 
     @ParameterizedTest(name = "chronicle={0}")
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void shouldContainTheKeysOfItsStartWhenTheyAreFlushedMeanwhile(boolean chronicle) {
         try (EdgeRedis edge = startWithAccounts(chronicle)) {
@@ -270,6 +275,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWaitForAnAofRewrite() {
         try (EdgeRedis edge = builder("source", false).start()) {
             run(edge, FILL);
@@ -336,6 +342,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeLoadedByRealRedisDespiteAnIndexOnlyWhenItIsPortable() throws Exception {
         RealRedis.require(RealServer.REDIS_8_8);
         Path plain = file().resolveSibling("plain.rdb");

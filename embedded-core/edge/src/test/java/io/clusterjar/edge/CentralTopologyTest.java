@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class CentralTopologyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @TieredSource(value = "true", addsSlow = "false")
     void shouldKeepItsDataWhenTheUpstreamIsAClusterNode(boolean hasHello) {
         try (EdgeRedis edge = edge().start()) {
             edge.client().set("price", "5");
@@ -64,6 +65,7 @@ class CentralTopologyTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"LOLWUT ART", "HELLO GREET"})
     void shouldReplicateWhenTheUpstreamDeniesInfo(String renamed) {
         try (EmbeddedRedis central = EmbeddedRedis.builder()

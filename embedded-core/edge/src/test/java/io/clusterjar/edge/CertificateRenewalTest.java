@@ -71,6 +71,7 @@ class CertificateRenewalTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheOldCertificateEvenThroughARestartOfTheNodeWhileAFileIsBad() throws Exception {
         try (EdgeRedis edge = builder("data").listener(events).tls(files.path()).start()) {
             Files.writeString(files.certificate(), "-----BEGIN CERTIFICATE-----\nMIIB");

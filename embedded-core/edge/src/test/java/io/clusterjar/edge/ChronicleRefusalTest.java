@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts Chronicle storage in a JVM that cannot open it: one without the flags, or with a JDK that is too new. */
+@Tag("slow")
 class ChronicleRefusalTest {
     @TempDir
     Path directory;

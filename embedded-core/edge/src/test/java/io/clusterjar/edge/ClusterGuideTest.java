@@ -6,10 +6,12 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of the guide to edge clusters. */
+@Tag("slow")
 class ClusterGuideTest {
     public static class Till {
         static EdgeRedisBuilder options(Path directory, String ownAddress) {

@@ -88,6 +88,7 @@ class ConfirmingClientTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeAsAReplicaAfterReplicaofAndConfirmAgainAsAMaster() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
                 EdgeRedis edge =

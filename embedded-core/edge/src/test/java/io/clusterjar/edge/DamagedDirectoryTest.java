@@ -90,6 +90,7 @@ class DamagedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot move a directory with open files")
     void shouldNotBeReadyWhenTheDirectoryIsRemovedUnderTheNode() throws IOException {
         try (EdgeRedis edge = builder().start()) {
@@ -120,6 +121,7 @@ class DamagedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoadTheAofWhenAValueInAChronicleFileHasChanged() throws IOException {
         String value = "seven" + "!".repeat(50_000); // too long for the checkpoint, also when compressed
         try (EdgeRedis edge = builder().chronicle(100, 100).start()) {
@@ -179,6 +181,7 @@ class DamagedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBecomeHealthyWhenTheDamagedFilesWereOnlyACopy() throws Exception {
         EdgeRedisBuilder builder = builder().replicaOf(upstream(central.initialMaster()));
         try (EdgeRedis edge = builder.start()) {
@@ -215,6 +218,7 @@ class DamagedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDeliverAsANewSenderWhenTheOutboxFindsDamageAtARestartOfItsNode() throws Exception {
         try (EdgeRedis edge = withOutbox().start()) {
             deliver(edge, 0, 2);
@@ -250,6 +254,7 @@ class DamagedDirectoryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {true, false})
     void shouldRepeatNoEventWhenTheRecordOfItsDeliveryIsDamaged(boolean atStart) throws Exception {
         try (EdgeRedis edge = withOutbox().start()) {

@@ -19,6 +19,7 @@ import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -220,6 +221,7 @@ class EdgeClientRoutingTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFollowRedirectToTlsPortWhenClusterUsesTls() {
         try (EmbeddedCluster secure = EmbeddedCluster.builder().masters(3).tls().start();
                 SessionPool sessions = new SessionPool("m", List.of(Handles.server(secure.masterOf(LOCAL))))) {

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client's methods, limits and thread safety, in real time. Key {@code b} is local, and {@code a} is remote. */
@@ -95,6 +96,7 @@ class EdgeClientTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTimeOutWhenAllSessionsAreInUse() {
         for (int i = 0; i < 256; i++) {
             threads.execute(() -> client.withTimeout(Duration.ofMinutes(3)).execute("BLPOP", "a", "0"));

@@ -45,6 +45,7 @@ class EdgeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFormAndHandOverWhenMachinesUseAPassword() throws IOException {
         form(3);
         write();

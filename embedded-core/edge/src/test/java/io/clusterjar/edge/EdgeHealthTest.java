@@ -135,6 +135,7 @@ class EdgeHealthTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepAgingWhenTheClockIsBehindTheLastSynchronisation() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             synchroniseAndGoOffline(central);
@@ -171,6 +172,7 @@ class EdgeHealthTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldForgetTheAgeWhenAReplicaBecomesAMaster() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             synchroniseAndGoOffline(central);
@@ -188,6 +190,7 @@ class EdgeHealthTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeLiveButNotReadyWhileTheAofCannotBeWritten() throws Exception {
         try (EdgeRedis edge = builder().config("appendfsync", "everysec").start()) {
             edge.client().set("a", "0");
@@ -267,6 +270,7 @@ class EdgeHealthTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAnswerWhileAReplicaLoadsASnapshot() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
                 EdgeRedis edge = replicaOf(central).start()) {
@@ -286,6 +290,7 @@ class EdgeHealthTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAnswerWhileAScriptRuns() {
         try (EdgeRedis edge = builder().config("busy-reply-threshold", "1").start();
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {

@@ -10,6 +10,7 @@ import io.clusterjar.runtime.NodeHost;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +58,7 @@ class EdgeLivenessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"clusterjar-kiosk-supervisor", "clusterjar-kiosk-outbox-supervisor", "clusterjar-outbox"})
+    @TieredSource(value = "clusterjar-kiosk-supervisor", addsSlow = {"clusterjar-kiosk-outbox-supervisor", "clusterjar-outbox"})
     void shouldNotBeLiveWhenAThreadHasEnded(String name) throws InterruptedException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
@@ -74,6 +75,7 @@ class EdgeLivenessTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportThatNewConnectionsAreRejected() throws InterruptedException {
         try (EdgeRedis edge = builder().config("maxclients", "1").start()) {
             try (Jedis only = new Jedis("127.0.0.1", edge.port(), 60_000)) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class EdgeSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHaveTheDefaultsOfARealSiteAndReplyWhileItsClockIsFrozen() {
         try (EdgeSite site = EdgeSite.start(options())) {
             assertThat(site.nodes(0)).hasSize(3);
@@ -53,6 +55,7 @@ class EdgeSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailAtOnceWhenAReplyNeedsNodesThatTheCallerHasSuspended() {
         try (EdgeSite site = EdgeSite.start(options())) {
             EdgeClient client = site.machine(0).client();
@@ -67,7 +70,8 @@ class EdgeSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"requirepass other", "user default off", "user app on >secret ~* +get"})
+    @Tag("slow")
+    @TieredSource(value = "user app on >secret ~* +get", addsLong = {"requirepass other", "user default off"})
     void shouldUseThePasswordLikeAMachineWhenAFileHasOtherLogins(String line) throws IOException {
         Path file = Files.writeString(directory.resolve("machine.conf"), line);
 
@@ -86,6 +90,7 @@ class EdgeSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameThePeerWhenItIsMissing() {
         List<String> messages = new CopyOnWriteArrayList<>();
         try (EdgeSite site = EdgeSite.start(options().listener(event -> messages.add(event.message())))) {

@@ -194,6 +194,7 @@ class EventWithWriteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameAnElementThatIsNoEvent() {
         try (EdgeRedis edge = online().start()) {
             edge.client().execute("RPUSH", QUEUE, "1 is too short");

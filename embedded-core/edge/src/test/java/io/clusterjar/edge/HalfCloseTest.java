@@ -31,7 +31,7 @@ class HalfCloseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, everysec, false", "true, everysec, true", "false, always, false"})
+    @TieredSource(value = "true, everysec, false", addsSlow = {"true, everysec, true", "false, always, false"})
     void shouldSendHeldRepliesWhenTheInputHasEnded(boolean confirms, String fsync, boolean tls) throws Exception {
         EdgeRedisBuilder builder = EdgeRedis.builder(directory.resolve("data"))
                 .confirmReplies(confirms)

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines whose name server answers only when the test does. */
+@Tag("slow")
 class HostNamesTest {
     private static final List<String> LOOPBACK = List.of("127.0.0.1");
 
@@ -51,7 +52,6 @@ class HostNamesTest {
                 .untilAsserted(() -> assertThat(edge.health().reasons()).isEmpty());
     }
 
-    @Tag("slow")
     @Test
     void shouldServeWhileTheUpstreamIsLookedUpAndReconnectWithTheLastAnswer() throws InterruptedException {
         EdgeRedisBuilder options = EdgeRedis.builder(directory);
@@ -90,7 +90,6 @@ class HostNamesTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldReportTheOutboxTargetUntilItResolves() throws InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             EdgeRedisBuilder options = EdgeRedis.builder(directory)
@@ -109,7 +108,6 @@ class HostNamesTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepObservingWhileAPeerIsLookedUp() throws IOException, InterruptedException {
         int port = FreePorts.consecutive(2);
         EdgeRedisBuilder options = EdgeRedis.builder(directory)

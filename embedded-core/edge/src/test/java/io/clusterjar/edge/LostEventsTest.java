@@ -118,6 +118,7 @@ class LostEventsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportTheLinkUntilItAnswersWhenTheQueueWasDeleted() {
         central.node(0).crash();
         try (EdgeRedis edge = online().start()) {
@@ -185,6 +186,7 @@ class LostEventsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportNothingWhenAResyncReplacesTheCopyOfAMastersEvents() {
         try (EdgeRedis master =
                 fixture.machine(directory.resolve("master"), OFFLINE).start()) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -62,6 +63,7 @@ class NodeRestartTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRestartOnTheSamePortWhenTheDiskHasSpaceAgain() throws IOException {
         int port = edge.port();
         Path blocked = blockProbe();
@@ -86,6 +88,7 @@ class NodeRestartTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTryingWhenTheFilesCannotBeLoaded() throws IOException {
         Path blocked = blockProbe();
         machine.nodeHandles().get(0).stop();

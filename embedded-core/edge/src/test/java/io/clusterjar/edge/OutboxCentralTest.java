@@ -75,6 +75,7 @@ class OutboxCentralTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLogOnceAndKeepTheEventsWhenTheyAreRejected() throws InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
                 RequestFault oom = central.when(command("EVAL").first(3)).answerError(RedisError.OOM)) {

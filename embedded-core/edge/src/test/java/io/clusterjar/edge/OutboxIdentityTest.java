@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class OutboxIdentityTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDeliverWhenAReimagedMachineHasAnEarlierClock() throws InterruptedException {
         master.execute("XADD", STREAM, "MAXLEN", "0", "99999999999999-5", "n", "-1");
         try (EdgeRedis edge = start("old")) {
@@ -91,6 +93,7 @@ class OutboxIdentityTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDeliverEachEventOnceWhenTwoClonesShareAStream() throws Exception {
         fixture.queueOffline(root.resolve("a"), 0, 5);
         copy("a", "b");

@@ -135,6 +135,7 @@ class OutboxRedeliveryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource
     void shouldRepeatNothingWhenAConsumerDeletesTheStream(Kind kind) throws InterruptedException {
         try (EdgeRedis edge = machine().start()) {
@@ -165,6 +166,7 @@ class OutboxRedeliveryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource
     void shouldSendNothingToAnotherStream(Kind kind) throws InterruptedException {
         try (EdgeRedis edge = machine().outbox(upstream(master), "earlier").start()) {
@@ -197,6 +199,7 @@ class OutboxRedeliveryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource
     void shouldCountOnlyTheDamagedEventWhenItCannotBeSentAgain(Kind kind) throws Exception {
         EdgeRedisBuilder builder = machine().outboxLimit(10, 10_000); // one file for each event
@@ -214,6 +217,7 @@ class OutboxRedeliveryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource
     void shouldDeliverAndCountTheLossWhenEventsCannotBeKept(Kind kind) throws IOException, InterruptedException {
         fixture.machine(directory, OFFLINE).start().close();

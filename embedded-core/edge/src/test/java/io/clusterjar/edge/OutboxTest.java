@@ -154,7 +154,7 @@ class OutboxTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @TieredSource(value = "true", addsSlow = "false")
     void shouldRefuseEventsWhenFullAlsoAfterARestart(boolean limitsBytes) throws InterruptedException {
         fixture.queueOffline(directory, 0, 2);
         Fault cut = server.network().isolate(master, Cut.RESET);
@@ -179,6 +179,7 @@ class OutboxTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseEventsButKeepDeliveringWhenMemoryIsShort() throws InterruptedException {
         Fault cut = server.network().isolate(master, Cut.RESET);
         try (EdgeRedis edge = fixture.machine(directory, upstream(master)).start()) {
@@ -255,6 +256,7 @@ class OutboxTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseAndKeepTheEventsWhenTheCentralServerHangs() throws InterruptedException {
         RequestFault hang = server.when(command("EVAL").nth(1)).delay(Duration.ofHours(1));
         Outbox outbox;
@@ -287,6 +289,7 @@ class OutboxTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRecoverWhenItsDiskWasFull() throws InterruptedException {
         try (EdgeRedis edge = fixture.machine(directory, upstream(master)).start()) {
             deliver(edge, 0, 1);

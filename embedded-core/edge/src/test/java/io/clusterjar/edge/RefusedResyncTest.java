@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica of an upstream server replaces its data only with an RDB that loads. */
+@Tag("slow")
 class RefusedResyncTest {
     private static final String NEW_PRICE = string("price", "6");
     /** Enough for a temporary file, and for many steps of the loader. */
@@ -89,7 +90,6 @@ class RefusedResyncTest {
     }
 
     @ParameterizedTest(name = "{0}, chronicle={2}")
-    @Tag("slow")
     @MethodSource("refusedFiles")
     void shouldKeepServingItsDataWhenTheRdbDoesNotLoad(String cause, byte[] file, boolean chronicle)
             throws IOException {
@@ -110,7 +110,6 @@ class RefusedResyncTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSpareTheCentralServerWhenItsSnapshotsNeedAnotherVersion() throws IOException {
         synchronise(false);
         edge.client().execute("CONFIG", "SET", "repl-timeout", "3600");
@@ -129,7 +128,6 @@ class RefusedResyncTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldReplaceItsDataOnceAnRdbLoads() throws IOException {
         synchronise(false);
         central.send(rdb(13, NEW_PRICE));

@@ -90,6 +90,7 @@ class ScheduledBackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveAReasonInHealthUntilABackupSucceeds() throws Exception {
         Files.writeString(backups(), "not a directory");
         try (EdgeRedis edge =

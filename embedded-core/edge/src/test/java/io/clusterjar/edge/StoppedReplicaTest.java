@@ -197,6 +197,7 @@ class StoppedReplicaTest {
 
     /** The snapshot is still being written to the AOF when the transaction fails. */
     @Test
+    @Tag("slow")
     void shouldUndoATransactionWhenItFollowsTheSnapshotAtOnce() throws IOException {
         try (ScriptedUpstream central = new ScriptedUpstream();
                 EdgeRedis edge = replicaOf(central.port())
@@ -264,6 +265,7 @@ class StoppedReplicaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldResyncFullyWhenItRestartsAfterAPromotion() {
         try (EmbeddedRedis central = central()) {
             try (EdgeRedis edge = replicaOf(central.port()).start()) {

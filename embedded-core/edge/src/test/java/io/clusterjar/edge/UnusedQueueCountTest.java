@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class UnusedQueueCountTest {
     Path directory;
 
     @Test
+    @Tag("slow")
     void shouldCountOnlyTheUndeliveredEventsWhenTheAofWasRewritten() throws InterruptedException {
         fixture.queueOffline(directory, 0, 5);
         try (EmbeddedRedis central =

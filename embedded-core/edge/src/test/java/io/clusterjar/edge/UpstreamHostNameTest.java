@@ -128,6 +128,7 @@ class UpstreamHostNameTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFollowARedirectToAnAddressWhenTheCertificateHasOnlyTheConfiguredName() throws Exception {
         try (EmbeddedCluster central =
                 issuedFor("localhost", EmbeddedCluster.builder()).start()) {

@@ -112,6 +112,7 @@ class UpstreamReplicaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheCasApartWhenBothSidesRequireClientCertificates() {
         KeyRing own = KeyRing.generate(List.of(HOST));
         try (EmbeddedRedis central = central(EmbeddedRedis.builder().tls().config("tls-auth-clients", "yes"))) {
@@ -200,6 +201,7 @@ class UpstreamReplicaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAdviseTheVersionWhenTheUpstreamIsNewer() {
         String advice = "set version(ServerVersion.REDIS_8_8) or --server-version redis-8.8";
         try (EmbeddedRedis central = central(EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8))) {

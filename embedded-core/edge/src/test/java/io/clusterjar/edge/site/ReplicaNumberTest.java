@@ -44,6 +44,7 @@ class ReplicaNumberTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldChangeTheNumberOfADirectoryThatHasJoinedNoSiteOnlyOnRequestOrIfThePeersNeedIt() {
         assertThat(replicasOf(firstOf(3, 3).config("cluster-config-file", "own.conf")))
                 .isEqualTo(2);

@@ -7,6 +7,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.site.AdminGuard;
 import io.clusterjar.engine.site.backup.TransferRequest;
 import io.clusterjar.engine.site.request.SiteRequest;
@@ -17,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,11 +37,7 @@ class AdministrationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "REDIS_7_2, CLUSTER FLUSHSLOTS",
-        "REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2",
-        "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"
-    })
+    @TieredSource(value = "REDIS_7_2, CLUSTER FLUSHSLOTS", addsSlow = {"REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2", "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"})
     void shouldRefuseWhatCouldLoseConfirmedWrites(ServerVersion version, String ofThisVersion) {
         try (ShardFixture shard = new ShardFixture(builder -> builder.version(version))) {
             ClusterNode other = shard.site.cluster.masterOf("{a}");
@@ -72,6 +70,7 @@ class AdministrationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAcceptWhatKeepsTheGuarantee() {
         try (ShardFixture shard = new ShardFixture()) {
             ClusterNode master = shard.master;
@@ -100,6 +99,7 @@ class AdministrationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportAnUnsafeParameterAndEvictedKeysUntilTheyAreCorrected() {
         try (ShardFixture shard = new ShardFixture(builder -> builder.config("replica-read-only", "no"))) {
             int machine = shard.site.machineOf(shard.master);
@@ -119,6 +119,7 @@ class AdministrationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLetAMonitoringUserOnlyRead() {
         List<List<String>> changes = new ArrayList<>(List.of(AdminGuard.DRIVE));
         EnumSet.complementOf(

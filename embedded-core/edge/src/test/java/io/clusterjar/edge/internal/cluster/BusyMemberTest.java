@@ -17,6 +17,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first request of an operator's command, to a node that does not reply at once. */
@@ -24,6 +25,7 @@ class BusyMemberTest {
     private static final Address NODE = new Address("127.0.0.1", 1);
 
     @Test
+    @Tag("slow")
     void shouldAskAgainWhenTheMemberIsSilentAtFirst() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {

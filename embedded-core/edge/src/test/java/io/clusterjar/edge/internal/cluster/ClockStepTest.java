@@ -36,6 +36,7 @@ class ClockStepTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepEveryLinkWhenOneMachineStepsBackAndForth() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             List<String> before = synchronisations(site);

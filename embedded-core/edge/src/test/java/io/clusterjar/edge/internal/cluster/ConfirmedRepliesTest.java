@@ -108,6 +108,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotConfirmARequestWithARoundThatStartedBeforeIt() {
         start(true, 3);
         try (Fault _ = delayAcks()) {
@@ -119,6 +120,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldAServedBlockedClientAndKeepPushesInOrder() {
         start(true, 3);
         Client blocked = new Client().send("BLPOP {k}list 0");
@@ -135,6 +137,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWaitForAnFsyncOnlyWhenAWriteIsUnconfirmed() {
         start(true, 3);
         try (Fault _ = replicas.get(0).disk().slow(Duration.ofSeconds(1));
@@ -149,6 +152,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseWithoutAnErrorAndAnswerOtherCommandsWhenCutOff() {
         start(true, 3);
         try (Fault _ = cutOff()) {
@@ -161,6 +165,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseWhenTheMasterIsReplaced() {
         start(true, 3);
         Client writer;
@@ -173,6 +178,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldStopExecutingAPipelineWhileItsBufferIsFull() {
         start(true, 3);
         master.execute("SET", "{k}large", "x".repeat(600_000));
@@ -209,6 +215,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
         start(true, 3);
         try (Fault _ = site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
@@ -221,6 +228,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseAndLogWaitingWritersWithoutAMajorityAndRecover() {
         start(true, 3);
         replicas.forEach(replica -> site.crash(site.machineOf(replica), CrashMode.POWER_LOSS));
@@ -240,7 +248,8 @@ class ConfirmedRepliesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"INCR k", "EVAL redis.call('INCR','k') 1 k", "MULTI;INCR k;EXEC", "BLPOP {k}list 1"})
+    @Tag("slow")
+    @TieredSource(value = "MULTI;INCR k;EXEC", addsLong = {"INCR k", "EVAL redis.call('INCR','k') 1 k", "BLPOP {k}list 1"})
     void shouldDropTheRetriesOfAClientThatLeavesWhileNoMajorityAnswers(String write) {
         start(true, 3);
         assertThat(new Client().send("RPUSH {k}list a b").after(100)).containsExactly("2");
@@ -257,6 +266,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRejectWritesWithoutExecutingThemWhenNoReplicaFollows() {
         start(true, 3);
         try (Fault _ = replicas.get(0).disk().slow(Duration.ofHours(1));
@@ -269,6 +279,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldForgetWatchesAndUnconfirmedWritesWhenTheTermEnds() {
         start(false, 3);
         Client watcher = new Client().send("WATCH {k}seat");
@@ -291,6 +302,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRedirectReadsDuringAHandover() {
         start(true, 3);
         Client client = new Client();
@@ -305,6 +317,7 @@ class ConfirmedRepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportMachinesThatDisagree() {
         start(true, 3);
         assertThat(site.health(0).reasons()).isEmpty();

@@ -10,6 +10,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.Plane;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.TieredSource;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyPosition;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +48,7 @@ class CopyDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "false", addsSlow = "true")
     void shouldConfirmOnlyWhileTwoDisksFsync(boolean stallsMaster) {
         (stallsMaster ? master : shard.second).disk().slow(Duration.ofSeconds(20));
         assertThat(shard.confirm("SET", "order{b}", "paid")).isEqualTo("OK");
@@ -57,6 +59,7 @@ class CopyDataTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"disabled", "swapdb"})
     void shouldNotConfirmAWriteThatADelayedSnapshotHasButThePositionLacks(String loadMode) {
         replica.execute("CONFIG", "SET", "repl-diskless-load", loadMode);
@@ -84,6 +87,7 @@ class CopyDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotShareASnapshotThatLacksAWrite() throws IOException {
         master.execute("CONFIG", "SET", "rdbcompression", "no");
         master.execute("EVAL", "for i = 1, 200 do redis.call('SETRANGE', KEYS[1] .. i, 65536, 'x') end", "1", "{b}");
@@ -99,6 +103,7 @@ class CopyDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotSynchroniseAReplicaWhoseHandshakeBeganInAnEarlierTerm() throws IOException {
         try (NodeAccess slow = new SiteAccess(Handles.server(master))) {
             Address address = Handles.server(master).clientAddress();
@@ -111,6 +116,7 @@ class CopyDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepThePositionOnDiskWhenAReplicaStopsDuringALoad() {
         CopyPosition before = shard.positionOf(replica);
         Fault loading = replica.holdLoading(LoadCause.FULL_SYNC);
@@ -127,6 +133,7 @@ class CopyDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFinishALoadWhenTheMasterChanges() {
         replica.execute("CONFIG", "SET", "key-load-delay", "20000000");
         forceFullResync();

@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs machines through random start orders, crashes, lost disks and partitions. {@code -Dclusterjar.test.seeds} sets
  * the number of seeds, and {@code -Dclusterjar.test.seed} the first.
  */
+@Tag("slow")
 class FormationSimulationTest {
     /** Machines and replicas. */
     private static final int[][] SHAPES = {{3, 1}, {3, 1}, {3, 2}, {2, 1}, {4, 1}, {5, 2}, {3, 0}};
 
     private static final int KEYS = 24;
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {0, 3, 509})
     void shouldConvergeWithoutWipingACopy(long seed) {
@@ -42,7 +42,6 @@ class FormationSimulationTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldConvergeWithoutWipingACopyForManySeeds() {
         long first = Long.getLong("clusterjar.test.seed", 4);
         Map<Long, AssertionError> failures = new TreeMap<>();

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class HandoverTest {
     @ParameterizedTest
-    @Tag("slow")
     @TieredSource(
             value = "6000",
             addsLong = {"0", "2000", "25000"})
@@ -67,7 +67,6 @@ class HandoverTest {
 
     /** A slow driver reads a new master before its term has begun, and that master's replica afterwards. */
     @Test
-    @Tag("slow")
     void shouldNotReplaceASuccessorWhoseTermBeginsDuringAnObservation() throws Exception {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             for (String nodes : List.of("node-1,node-2,node-3", "node-4,node-5,node-6")) {

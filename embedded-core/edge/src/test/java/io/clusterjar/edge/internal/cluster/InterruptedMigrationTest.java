@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Repairs the states in which earlier versions, which resized with {@code MIGRATE}, can have left a site. */
+@Tag("slow")
 class InterruptedMigrationTest {
     enum State {
         /** Both masters have their marks, and some of the keys. */
@@ -27,7 +28,6 @@ class InterruptedMigrationTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @TieredSource(
             value = {"OPEN, VALKEY_9_1, true", "DUPLICATED, REDIS_7_2, true"},
             addsLong = {

@@ -69,6 +69,7 @@ class MembershipSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheDataWhenAMasterReturnsAtOnceWithoutItsDisk() {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {
             write(site, "value");

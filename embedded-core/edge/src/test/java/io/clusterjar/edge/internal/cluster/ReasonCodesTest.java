@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The codes that an alert sees when one state hides another. */
+@Tag("slow")
 class ReasonCodesTest {
-    @Tag("slow")
     @Test
     void shouldReportAResizeThatWaitsForAMachine() {
         try (ResizedSite run = ResizedSite.growing(3, 1)) {

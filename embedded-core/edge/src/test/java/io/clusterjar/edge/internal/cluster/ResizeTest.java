@@ -121,6 +121,7 @@ class ResizeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDelayACommandForAMovingSlotAndRejectItOnlyAfterALongFreeze() {
         try (ResizedSite run = growing(1, 0)) {
             run.addLastMachine();
@@ -139,6 +140,7 @@ class ResizeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeTheSlotsAtTheSourceWhileTheTargetHasNoMemory() {
         try (ResizedSite run = growing(1, 0)) {
             run.addLastMachine();
@@ -158,6 +160,7 @@ class ResizeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCopyAgainWhenTheTargetIsFlushedOrRestartedDuringACopy() {
         try (ResizedSite run = growing(1, 0)) {
             run.addLastMachine();
@@ -269,6 +272,7 @@ class ResizeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFollowAMigrationOfAnOperatorAfterAResize() {
         try (ResizedSite run = growing(1, 0)) {
             run.addLastMachine();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class RollingRestartTest {
     private static final long SLOW_RESYNC_MS = 2 * ClusterDriver.HANDOVER_LIMIT.toMillis();
 
@@ -29,7 +30,6 @@ class RollingRestartTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @Tag("slow")
     @MethodSource("seeds")
     void shouldKeepWritingWhenThePreviousMachineIsOnlyReady(long seed) throws InterruptedException {
         try (RollingRestart restart = new RollingRestart(seed, 1 + (int) (seed % 2), 6000)) {
@@ -47,7 +47,6 @@ class RollingRestartTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldAdviseToWaitAndCloseAtTheLimitWhenAResyncTakesLonger() throws InterruptedException {
         try (RollingRestart restart = new RollingRestart(1, 2, SLOW_RESYNC_MS)) {
             SimulatedSite site = restart.site;
@@ -90,7 +89,6 @@ class RollingRestartTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @TieredSource(
             value = "3, 2, SAFE, true",
             addsLong = {"3, 2, SAFE, false", "3, 1, UNSAFE, true", "2, 1, UNSAFE, false", "3, 0, UNSAFE, false"})

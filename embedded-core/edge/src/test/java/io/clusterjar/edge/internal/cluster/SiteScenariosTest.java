@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The statements of the guide about a site, one at a time. */
 class SiteScenariosTest {
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @TieredSource(value = "false", addsSlow = "true")
     void shouldConfirmWritesWhileOneOfThreeMachinesIsAway(boolean powerCut) throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -69,6 +69,7 @@ class SiteScenariosTest {
 
     /** The two masters of one machine can flag the third as failed. */
     @Test
+    @Tag("slow")
     void shouldKeepItsPositionWhenANodeStopsBeforeItsAdmission() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -86,6 +87,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldElectTheNewerOfTwoCandidatesWhenTheOlderHasTheLaterBallot() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -107,6 +109,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAcceptPlainWritesBehindABrokenLinkWhenOneMachineHasMostMasters() {
         try (SimulatedSite site = SimulatedSite.formedUnconfirmed(3, 1)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -206,6 +209,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeReadyOnlyWhereEveryMasterIsReachable() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             site.cluster.inject(FaultSpec.parse("partition node-1,node-2,node-3 node-4,node-5,node-6"));
@@ -223,6 +227,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveNoMasterToAMachineWhoseClockIsAhead() throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             site.run(10_000);
@@ -244,6 +249,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAddOneMachineAtATimeAfterTheLossOfTwo() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
@@ -306,6 +312,7 @@ class SiteScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportUnservedSlotsAtOnceWhenAMachineStartsWithoutReachingAMaster() throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             site.run(10_000);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,6 +164,7 @@ class KeyEventDeliveryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotFailWhenTheNodeBecomesAReplicaDuringABatch() throws IOException {
         KeyEventDelivery delivery = delivery(command -> {
             if (hasEvents(command)) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ class RemoteMachineTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAnswerAfterItsNodeHasRestarted() {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             RemoteMachine remote = new RemoteMachine(at(edge.port()));
