@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Checks that the threads and nodes of a running machine report to its health. */
@@ -58,7 +57,9 @@ class EdgeLivenessTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "clusterjar-kiosk-supervisor", addsSlow = {"clusterjar-kiosk-outbox-supervisor", "clusterjar-outbox"})
+    @TieredSource(
+            value = "clusterjar-kiosk-supervisor",
+            addsSlow = {"clusterjar-kiosk-outbox-supervisor", "clusterjar-outbox"})
     void shouldNotBeLiveWhenAThreadHasEnded(String name) throws InterruptedException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();

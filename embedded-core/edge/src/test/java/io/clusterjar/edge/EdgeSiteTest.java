@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EdgeSiteTest {
     @TempDir
@@ -71,7 +70,9 @@ class EdgeSiteTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "user app on >secret ~* +get", addsLong = {"requirepass other", "user default off"})
+    @TieredSource(
+            value = "user app on >secret ~* +get",
+            addsLong = {"requirepass other", "user default off"})
     void shouldUseThePasswordLikeAMachineWhenAFileHasOtherLogins(String line) throws IOException {
         Path file = Files.writeString(directory.resolve("machine.conf"), line);
 

@@ -12,7 +12,6 @@ import java.util.List;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that close their sending side before they read, as {@code nc -N} does. */
 class HalfCloseTest {
@@ -31,7 +30,9 @@ class HalfCloseTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "true, everysec, false", addsSlow = {"true, everysec, true", "false, always, false"})
+    @TieredSource(
+            value = "true, everysec, false",
+            addsSlow = {"true, everysec, true", "false, always, false"})
     void shouldSendHeldRepliesWhenTheInputHasEnded(boolean confirms, String fsync, boolean tls) throws Exception {
         EdgeRedisBuilder builder = EdgeRedis.builder(directory.resolve("data"))
                 .confirmReplies(confirms)

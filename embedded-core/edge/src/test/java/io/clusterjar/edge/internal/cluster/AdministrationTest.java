@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands, parameters and private requests that an operator can send to a site. */
 class AdministrationTest {
@@ -37,7 +36,12 @@ class AdministrationTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "REDIS_7_2, CLUSTER FLUSHSLOTS", addsSlow = {"REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2", "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"})
+    @TieredSource(
+            value = "REDIS_7_2, CLUSTER FLUSHSLOTS",
+            addsSlow = {
+                "REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2",
+                "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"
+            })
     void shouldRefuseWhatCouldLoseConfirmedWrites(ServerVersion version, String ofThisVersion) {
         try (ShardFixture shard = new ShardFixture(builder -> builder.version(version))) {
             ClusterNode other = shard.site.cluster.masterOf("{a}");

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the clients of one master receive, and when. All keys are in the slot of {@code k}. */
 class ConfirmedRepliesTest {
@@ -249,7 +248,9 @@ class ConfirmedRepliesTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @TieredSource(value = "MULTI;INCR k;EXEC", addsLong = {"INCR k", "EVAL redis.call('INCR','k') 1 k", "BLPOP {k}list 1"})
+    @TieredSource(
+            value = "MULTI;INCR k;EXEC",
+            addsLong = {"INCR k", "EVAL redis.call('INCR','k') 1 k", "BLPOP {k}list 1"})
     void shouldDropTheRetriesOfAClientThatLeavesWhileNoMajorityAnswers(String write) {
         start(true, 3);
         assertThat(new Client().send("RPUSH {k}list a b").after(100)).containsExactly("2");
