@@ -76,7 +76,7 @@ enum NodeRule {
                         uses("java.lang.Math.(?!(random|" + EXACT_MATH + ")\\()\\w+\\(.*"));
             case JDK_DOUBLE_TEXT ->
                 forbid(
-                        "JDK 19 changed the digits of some values, such as 2e23; use Numbers",
+                        "Java formats values such as 2e23 differently from Redis; use Numbers",
                         uses("java.(lang.(Double.toString|Float.toString|String.valueOf|StringBuilder.append)"
                                         + "|math.BigDecimal.valueOf)\\((double|float)\\)")
                                 .or(uses("java.lang.(Double|Float).toString\\(\\)")));

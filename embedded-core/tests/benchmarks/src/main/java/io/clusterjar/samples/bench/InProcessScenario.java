@@ -110,7 +110,7 @@ final class InProcessScenario {
                     .filter(thread -> thread.getName().contains("-loop-"))
                     .findAny()
                     .orElseThrow()
-                    .getId();
+                    .threadId();
             long addNs = slowestNs(loop, i -> client.set("key:" + i, "value"));
             long overwriteNs =
                     slowestNs(loop, _ -> client.set("key:" + random.nextInt(keys), "x".repeat(random.nextInt(64))));
@@ -196,7 +196,7 @@ final class InProcessScenario {
 
     private static long otherThreadsCpuNs() {
         return Arrays.stream(THREADS.getAllThreadIds())
-                .filter(id -> id != Thread.currentThread().getId())
+                .filter(id -> id != Thread.currentThread().threadId())
                 .map(id -> Math.max(0, THREADS.getThreadCpuTime(id)))
                 .sum();
     }

@@ -22,7 +22,7 @@ final class LoopThreads {
     /** Returns their total CPU time. */
     static long cpuNs() {
         return all().stream()
-                .mapToLong(thread -> THREADS.getThreadCpuTime(thread.getId()))
+                .mapToLong(thread -> THREADS.getThreadCpuTime(thread.threadId()))
                 .sum();
     }
 }
