@@ -124,6 +124,7 @@ class InitialDataTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"appendonly yes", "save 3600 1"})
     void shouldKeepTheDataAfterAPowerLossWhenPersistenceIsOn(String parameter) throws IOException {

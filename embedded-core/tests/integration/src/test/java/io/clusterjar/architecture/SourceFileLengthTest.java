@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every source file longer than {@link #MAX_LINES} has a reason listed here. A longer file usually has a
  * second responsibility and should be split.
  */
+@Tag("slow")
 class SourceFileLengthTest {
     private static final int MAX_LINES = 450;
 

@@ -10,9 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the two tags that divide the tests into the three tiers of CONTRIBUTING.md. */
+@Tag("slow")
 class TestTiersTest {
     private static final Pattern OTHER_TAG = Pattern.compile("(?m)^ *@Tags?\\((?!\"(slow|long)\"\\))");
     private static final Pattern LONG_TAG = Pattern.compile("(?m)^ *@Tag\\(\"long\"\\)");

@@ -16,8 +16,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs a {@link BesideRedis} class once per server. */
 final class BesideRedisExtension implements ClassTemplateInvocationContextProvider {
-    private static final boolean FIRST_SERVER_ONLY = Boolean.getBoolean("clusterjar.test.firstServerOnly");
-
     @Override
     public boolean supportsClassTemplate(ExtensionContext context) {
         return annotation(context) != null;
@@ -34,9 +32,7 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
         if (annotation == null) {
             throw new IllegalStateException(context.getRequiredTestClass() + " is not beside a server");
         }
-        return Stream.of(annotation.servers())
-                .limit(FIRST_SERVER_ONLY ? 1 : Long.MAX_VALUE)
-                .map(server -> new ServerRun(server, annotation.value()));
+        return Stream.of(annotation.servers()).map(server -> new ServerRun(server, annotation.value()));
     }
 
     private record ServerRun(RealServer server, String options) implements ClassTemplateInvocationContext {

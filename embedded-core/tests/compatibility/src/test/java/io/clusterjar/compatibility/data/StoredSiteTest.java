@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.compatibility.data.EdgeFixture.Ending;
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,9 @@ class StoredSiteTest {
     }
 
     static List<Arguments> resizedSites() throws IOException {
-        return EdgeFixture.RESIZED.releasesAndEndings();
+        return EdgeFixture.RESIZED.releasesAndEndings().stream()
+                .filter(arguments -> !Tier.isQuick() || arguments.get()[1] == Ending.KILLED)
+                .toList();
     }
 
     static List<Arguments> linkedSites() throws IOException {

@@ -14,12 +14,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code DEBUG SLEEP}, which blocks only its own node. */
 class DebugSleepTest {
+    @Tag("slow")
     @Test
     void shouldSleepWithinATransaction() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();

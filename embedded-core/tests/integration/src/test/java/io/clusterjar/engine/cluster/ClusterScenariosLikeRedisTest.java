@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ class ClusterScenariosLikeRedisTest {
             RealServer.REDIS_8_8,
             RealServer.VALKEY_8_1,
             RealServer.VALKEY_9_1);
-    private static final int SEEDS = Integer.getInteger("clusterjar.test.scenarios", 2);
+    private static final int SEEDS = Integer.getInteger("clusterjar.test.scenarios", Tier.select(1, 1, 2));
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int STEPS = 8;
     private static final int ATTEMPTS = 4;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.engine.cluster.LinkFaultScenario.Layout;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.Tier;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the scenarios of {@code link-faults*.txt} on embedded nodes and on real servers. Machine load can decide an
@@ -34,14 +33,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LinkFaultsLikeRedisTest {
     private static final int ATTEMPTS = 4;
 
+    static List<ServerVersion> embeddedVersions() {
+        return Tier.select(List.of(ServerVersion.REDIS_7_2), List.of(ServerVersion.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("embeddedVersions")
     void shouldSettleAsExpectedWhenTheNodesAreEmbedded(ServerVersion version) throws IOException {
         List<String> differences = new ArrayList<>();
         for (LinkFaultScenario scenario : LinkFaultScenario.of(version)) {
-            // Only the cluster's scenarios differ between versions.
-            boolean quick = scenario.layout() == Layout.CLUSTER || version == ServerVersion.REDIS_7_2;
-            for (int seed = 1; seed <= Tier.select(quick ? 1 : 0, 3); seed++) {
+            for (int seed = 1; seed <= Tier.select(1, 1, 3); seed++) {
                 try (LinkFaultDeployment deployment = scenario.layout().embedded(version, seed)) {
                     scenario.findDifference(deployment).ifPresent(differences::add);
                 }
@@ -51,10 +52,14 @@ class LinkFaultsLikeRedisTest {
         assertThat(differences).isEmpty();
     }
 
+    static List<ServerVersion> realVersions() {
+        return Tier.isLong() ? List.of(ServerVersion.values()) : List.of(ServerVersion.REDIS_7_2);
+    }
+
     /** The executable is a setting of the JVM, so only the scenarios of one version run at the same time. */
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("realVersions")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each node")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldSettleAsExpectedWhenTheServersAreReal(ServerVersion version, TestReporter reporter)

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -155,6 +156,7 @@ class IncrementalSaveLoadTest {
         assertThat(disk.list()).containsExactly("dump.rdb");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = "VERIFY", mode = EnumSource.Mode.EXCLUDE)
     void shouldReportLoadingToClients(SnapshotLoader.Mode manner) {
@@ -182,6 +184,7 @@ class IncrementalSaveLoadTest {
         node.assertFilled();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldKeepOldDataAfterFailedLoadUnlessLoadingInPlace(SnapshotLoader.Mode manner) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("slow")
 class AofCrashTest {
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", Tier.select(6, 6, 20));
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final List<String> POLICIES = List.of("always", "everysec", "no");
     private static final int PIPELINE = 16;

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,7 @@ class ProxiesTest {
     }
 
     /** Configures the clients as docs/guides/tests/proxies.md describes. */
+    @Tag("slow")
     @Test
     void shouldServeTwemproxyClientsWithoutAHandshake() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {

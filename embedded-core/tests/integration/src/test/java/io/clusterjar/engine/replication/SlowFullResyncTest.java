@@ -92,6 +92,7 @@ class SlowFullResyncTest {
         assertReplicated();
     }
 
+    @Tag("slow")
     @Test
     void shouldHonourRdbKeySaveDelay() {
         master.execute("CONFIG", "SET", "rdb-key-save-delay", "100000"); // 2 seconds for 20 keys

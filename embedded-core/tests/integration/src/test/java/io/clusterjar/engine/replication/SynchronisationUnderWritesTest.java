@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,7 @@ class SynchronisationUnderWritesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldResyncPartiallyWhenTheLinkBreaksDuringLoading() {
         try (EmbeddedRedis embedded = EmbeddedRedis.builder().start();

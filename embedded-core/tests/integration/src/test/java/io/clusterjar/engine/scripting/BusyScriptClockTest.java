@@ -122,6 +122,7 @@ class BusyScriptClockTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutWhenAScriptHoldsBackTheClock() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();

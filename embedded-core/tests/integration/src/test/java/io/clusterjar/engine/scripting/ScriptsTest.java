@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests scripts in in-process calls and embedded clusters. */
@@ -98,6 +99,7 @@ class ScriptsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNotBlockResharding() throws IOException {
         AtomicBoolean done = new AtomicBoolean();

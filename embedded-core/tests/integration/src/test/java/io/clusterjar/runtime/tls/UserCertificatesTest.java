@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class UserCertificatesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldBundleTheCasWhenTheyAreInADirectory(@TempDir Path directory)
             throws IOException, GeneralSecurityException {

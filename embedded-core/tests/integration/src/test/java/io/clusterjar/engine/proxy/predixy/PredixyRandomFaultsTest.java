@@ -27,7 +27,7 @@ class PredixyRandomFaultsTest extends ProxyScenario {
     private boolean hasLostPower;
 
     static Stream<Arguments> seeds() {
-        return IntStream.range(0, Integer.getInteger("clusterjar.test.seeds", Tier.select(1, 12)))
+        return IntStream.range(0, Integer.getInteger("clusterjar.test.seeds", Tier.select(1, 4, 12)))
                 .boxed()
                 .flatMap(seed -> Stream.of(Pool.values()).map(pool -> Arguments.of(pool, seed)));
     }

@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class PredixyScaleOutTest extends ProxyScenario {
     }
 
     /** The second round follows a reset, which removes the node. Peers list a node under its announced address. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"", "localhost"})
     void shouldHideARebalanceWhenTheClockIsFrozen(String announcedIp) {
