@@ -141,7 +141,7 @@
       -Xep:ByteBufferBackingArray:OFF -Xep:StringSplitter:OFF -Xep:RedundantControlFlow:OFF -Xep:EqualsGetClass:OFF
       -Xep:TypeParameterUnusedInFormals:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ReferenceEquality:OFF
       -Xep:StringConcatToTextBlock:OFF -Xep:DoNotCallSuggester:OFF -Xep:CanonicalDuration:OFF
-      -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF</errorprone.flags>
+      -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:InlineFormatString:OFF</errorprone.flags>
   </properties>
 
   <dependencyManagement>

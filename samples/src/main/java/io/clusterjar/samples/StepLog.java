@@ -28,6 +28,7 @@ final class StepLog {
     }
 
     /** Prints one step. */
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency of the demos.
     void print(String format, Object... values) {
         out.printf(Locale.ROOT, "%9s  %s%n", seconds(elapsed()), String.format(Locale.ROOT, format, values));
     }

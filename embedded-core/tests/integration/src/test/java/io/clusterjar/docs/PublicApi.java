@@ -81,8 +81,8 @@ final class PublicApi {
         Stream.concat(Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
                 .map(parent -> parent.toString().replaceFirst("<.*", ""))
                 .filter(parent -> !parent.equals(name))
-                .forEach(supertypes.computeIfAbsent(name, unused -> new HashSet<>())::add);
-        Set<String> names = members.computeIfAbsent(name, unused -> new HashSet<>());
+                .forEach(supertypes.computeIfAbsent(name, _ -> new HashSet<>())::add);
+        Set<String> names = members.computeIfAbsent(name, _ -> new HashSet<>());
         boolean isInterface = type.getKind() == Tree.Kind.INTERFACE || type.getKind() == Tree.Kind.ANNOTATION_TYPE;
         for (Tree member : type.getMembers()) {
             if (member instanceof MethodTree method && (isInterface || isPublic(method.getModifiers()))) {

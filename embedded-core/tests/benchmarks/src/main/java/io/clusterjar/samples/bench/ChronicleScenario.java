@@ -90,7 +90,7 @@ final class ChronicleScenario {
             if (afterCrash) {
                 try (EmbeddedRedis redis = start()) {
                     redis.client().set("another", "value " + i);
-                    var unused = redis.initialMaster().crash();
+                    var _ = redis.initialMaster().crash();
                 }
             }
             UsedHeap.usedBytes(); // collects the previous node's garbage

@@ -95,7 +95,7 @@ final class BusTap implements AutoCloseable {
                 if (delayMs == 0) {
                     out.write(packet);
                 } else {
-                    Future<?> unused = delayed.schedule(() -> writeIfOpen(out, packet), delayMs, TimeUnit.MILLISECONDS);
+                    Future<?> _ = delayed.schedule(() -> writeIfOpen(out, packet), delayMs, TimeUnit.MILLISECONDS);
                 }
             }
         } catch (EOFException | SocketException | RejectedExecutionException ended) {

@@ -85,7 +85,7 @@ class RepeatedFailoverTest {
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().contains("cycles"))
-                .map(thread -> thread.getName() + "/" + thread.getId())
+                .map(thread -> thread.getName() + "/" + thread.threadId())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -308,7 +308,7 @@ class DecodersFuzzTest {
     /** Returns true if the input was accepted, and false if it was rejected. */
     private static boolean tryDecode(Decoder decoder, byte[] bytes, String description) {
         byte[] given = bytes.clone();
-        long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+        long allocated = THREADS.getCurrentThreadAllocatedBytes();
         long beganNs = System.nanoTime();
         boolean read;
         try {
@@ -320,7 +320,7 @@ class DecodersFuzzTest {
             }
             read = false;
         }
-        long taken = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - allocated;
+        long taken = THREADS.getCurrentThreadAllocatedBytes() - allocated;
         if (taken > MAX_BASE_BYTES + MAX_BYTES_PER_INPUT_BYTE * given.length
                 || System.nanoTime() - beganNs > MAX_NANOS) {
             throw new AssertionError(decoder + ", " + description + " took " + taken + " bytes and "

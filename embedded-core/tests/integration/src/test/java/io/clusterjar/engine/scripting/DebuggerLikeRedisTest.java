@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares Lua debugger sessions with redis-server, byte for byte. */
 class DebuggerLikeRedisTest {
     /** A script and the debugger commands to send. Arguments are separated by spaces. */
-    private record Session(String mode, String script, String... commands) {
+    record Session(String mode, String script, String... commands) {
         @Override
         public String toString() {
             return mode + ": " + script.replace("\n", " | ") + " " + List.of(commands);

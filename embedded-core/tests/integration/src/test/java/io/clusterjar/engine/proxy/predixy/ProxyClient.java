@@ -85,15 +85,14 @@ final class ProxyClient {
     }
 
     private static String render(RespValue reply) {
-        if (reply instanceof RespValue.Status status) {
-            return "+" + status.text();
-        } else if (reply instanceof RespValue.ErrorReply error) {
-            return "-" + error.text();
-        } else if (reply instanceof RespValue.Int number) {
-            return ":" + number.value();
-        } else if (reply instanceof RespValue.Array array) {
-            return array.elements().stream().map(ProxyClient::render).toList().toString();
-        }
-        return reply instanceof RespValue.Null ? "nil" : reply.asText();
+        return switch (reply) {
+            case RespValue.Status status -> "+" + status.text();
+            case RespValue.ErrorReply error -> "-" + error.text();
+            case RespValue.Int number -> ":" + number.value();
+            case RespValue.Array array ->
+                array.elements().stream().map(ProxyClient::render).toList().toString();
+            case RespValue.Null _ -> "nil";
+            default -> reply.asText();
+        };
     }
 }
