@@ -92,7 +92,7 @@
     <agrona.version>2.7.2</agrona.version>
     <asm.version>9.11.1</asm.version>
     <httpcore5.version>5.5.1</httpcore5.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jctools.version>4.0.7</jctools.version>
     <jspecify.version>1.0.1</jspecify.version>
     <commons-codec.version>1.23.0</commons-codec.version>

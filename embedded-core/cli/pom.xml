@@ -132,7 +132,8 @@
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <!-- Every bundled library has the Apache licence. META-INF/NOTICE collects their notices. -->
+                <!-- Every bundled library has the Apache licence. META-INF/NOTICE collects their notices, and the
+                     licences of the code within jackson-core keep their own files. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>

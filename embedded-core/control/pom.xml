@@ -23,8 +23,9 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-core</artifactId>
     </dependency>
+    <!-- Use only the streaming and tree API of 3.0, which Spring Boot 4.0 manages, and no mapper: see the class Json. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
     </dependency>

@@ -2,7 +2,6 @@ package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
@@ -19,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The command line that the API reports for an action must produce the same action. */
 @Tag("slow")
@@ -135,7 +135,7 @@ class ActionReplayTest {
                 String[] request = line.replace('\'', '"').split(" ", 3);
                 JsonNode expected = Json.parse(api.send(request[0], request[1], request.length > 2 ? request[2] : null))
                         .path("action");
-                List<String> words = split(expected.path("cli").asText());
+                List<String> words = split(expected.path("cli").asString());
                 assertThat(words.remove(0)).isEqualTo("clusterjar");
                 commands.add(words.get(0));
                 if (!words.get(0).equals("api")) {

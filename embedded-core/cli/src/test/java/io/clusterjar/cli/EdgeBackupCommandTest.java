@@ -2,7 +2,6 @@ package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
 import io.clusterjar.cli.api.Json;
@@ -19,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class EdgeBackupCommandTest {
     private static final String PASSWORD = "secret";
@@ -97,7 +97,7 @@ class EdgeBackupCommandTest {
 
             JsonNode result = Json.parse(restore(target, "--replace", "--json").succeeds());
 
-            assertThat(result.fieldNames()).toIterable().containsExactly("file", "keys", "oldData", "warnings");
+            assertThat(result.propertyNames()).containsExactly("file", "keys", "oldData", "warnings");
             assertThat(result.path("keys").asInt()).isEqualTo(4);
             assertHasModuleData(target);
             assertThat(execute(target, "INFO keyspace"))
@@ -107,7 +107,7 @@ class EdgeBackupCommandTest {
             assertThat(execute(target, "FUNCTION LIST LIBRARYNAME old")).isEqualTo(List.of());
             assertThat(execute(target, "FT.DICTDUMP words")).isEqualTo(List.of());
 
-            Path oldData = Path.of(result.path("oldData").asText());
+            Path oldData = Path.of(result.path("oldData").asString());
             assertThat(run("restore", oldData, target.port(), "--replace").succeeds())
                     .startsWith("Restored 2 keys from " + oldData + ". The old data is in ");
         }
@@ -236,7 +236,7 @@ class EdgeBackupCommandTest {
 
     private static void assertJsonError(Invocation failed, int exitCode, String text) throws Exception {
         assertThat(failed.exitCode()).isEqualTo(exitCode);
-        assertThat(Json.parse(failed.out()).path("error").asText()).contains(text);
+        assertThat(Json.parse(failed.out()).path("error").asString()).contains(text);
         assertThat(failed.err()).contains(text);
     }
 }

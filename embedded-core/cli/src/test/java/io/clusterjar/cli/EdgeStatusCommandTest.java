@@ -2,7 +2,6 @@ package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.edge.EdgeRedis;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The commands {@code edge status} and {@code edge add-event}. */
 class EdgeStatusCommandTest {
@@ -70,8 +70,8 @@ class EdgeStatusCommandTest {
                     .asString()
                     .contains("[item, a=b, note, ]");
         }
-        assertThat(status(port, 1).at("/machines/0/state").asText()).isEqualTo("unreachable");
-        assertThat(status(port, 1).at("/machines/0/reasonCodes/0").asText()).isEqualTo("MACHINE_MISSING");
+        assertThat(status(port, 1).at("/machines/0/state").asString()).isEqualTo("unreachable");
+        assertThat(status(port, 1).at("/machines/0/reasonCodes/0").asString()).isEqualTo("MACHINE_MISSING");
         assertThat(run(port, "add-event item=tea").fails(1)).contains("Cannot add the event at", "refused");
     }
 
@@ -92,20 +92,20 @@ class EdgeStatusCommandTest {
                         .peers(peers)
                         .start());
                 if (i == 0) {
-                    assertThat(status(port, 4).findValuesAsText("state"))
+                    assertThat(status(port, 4).findValuesAsString("state"))
                             .containsExactly("not-ready", "not-ready", "unreachable", "unreachable");
                 }
             }
             EdgeHandles.deployment(machines.get(0)).await().untilAsserted(() -> {
                 JsonNode site = status(port + 1, 0); // any node answers for its machine
-                assertThat(site.findValuesAsText("address")).containsExactly(peers);
-                assertThat(site.findValuesAsText("role"))
+                assertThat(site.findValuesAsString("address")).containsExactly(peers);
+                assertThat(site.findValuesAsString("role"))
                         .containsOnly("master", "replica")
                         .hasSize(9);
                 assertThat(site.findValues("lagBytes"))
                         .filteredOn(JsonNode::isNumber)
                         .hasSize(6);
-                assertThat(site.findValues("slots")).allMatch(JsonNode::isTextual);
+                assertThat(site.findValues("slots")).allMatch(JsonNode::isString);
             });
 
             machines.get(2).close();

@@ -3,7 +3,6 @@ package io.clusterjar.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Every kind of fault is the same in Java, in a plan, over HTTP, on the command line and in an action's Java. */
 @Tag("slow")
@@ -263,7 +263,7 @@ class EveryFaultKindTest {
                 .isEqualTo(expected);
         if (injectable) {
             assertThat(specsAfter(() -> runAsStep(fault.text()))).as("plan").isEqualTo(expected);
-            assertThat(api.get("/v1/fault-kinds").findValuesAsText("name"))
+            assertThat(api.get("/v1/fault-kinds").findValuesAsString("name"))
                     .contains(FaultTable.of(kind).name());
         }
     }
@@ -277,8 +277,8 @@ class EveryFaultKindTest {
             List<JsonNode> actions = new ArrayList<>();
             expected.put(kind, specsAfter(() -> actions.add(post(kind).path("action"))));
             source.append("public static void " + kind + "(EmbeddedCluster cluster) {"
-                    + actions.get(0).path("java").asText() + "}\n");
-            String[] cli = ActionReplayTest.split(actions.get(0).path("cli").asText()).stream()
+                    + actions.get(0).path("java").asString() + "}\n");
+            String[] cli = ActionReplayTest.split(actions.get(0).path("cli").asString()).stream()
                     .skip(1)
                     .toArray(String[]::new);
             assertThat(specsAfter(() -> run(cli))).as(actions.get(0).toString()).isEqualTo(expected.get(kind));

@@ -2,7 +2,6 @@ package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.JsonFields;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import tools.jackson.databind.JsonNode;
 
 /** The commands of {@code clusterjar.jar} keep their exit codes and {@code --json} output. */
 class ExitCodesAndJsonTest {

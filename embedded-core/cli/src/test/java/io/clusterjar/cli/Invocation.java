@@ -3,7 +3,6 @@ package io.clusterjar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.control.ControlServer;
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.JsonNode;
 
 /** One run of the tool in this process, on its own thread. Closing it is like pressing Ctrl-C. */
 final class Invocation implements AutoCloseable {

@@ -98,7 +98,7 @@ class LaterDumpReadersTest {
                     List<String> lines = Files.readAllLines(file, ISO_8859_1);
                     for (int i = 1; i < lines.size(); i++) {
                         if (lines.get(i - 1).startsWith("> [\"DUMP\"")) {
-                            replies.add(Json.parse(lines.get(i).substring(2)).asText());
+                            replies.add(Json.parse(lines.get(i).substring(2)).asString());
                         }
                     }
                 }

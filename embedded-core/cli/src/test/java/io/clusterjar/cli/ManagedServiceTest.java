@@ -3,7 +3,6 @@ package io.clusterjar.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,6 +14,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import tools.jackson.databind.JsonNode;
 
 /** The stable endpoints and the managed failover of {@code up}. */
 class ManagedServiceTest {
@@ -99,7 +99,7 @@ class ManagedServiceTest {
 
     private static HostAndPort endpoint(JsonNode json, String kind) {
         return HostAndPort.from(
-                json.path("endpointAddresses").path(kind + "-endpoint").asText());
+                json.path("endpointAddresses").path(kind + "-endpoint").asString());
     }
 
     private static Object role(HostAndPort address) {

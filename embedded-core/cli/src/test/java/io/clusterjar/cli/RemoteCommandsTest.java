@@ -3,7 +3,6 @@ package io.clusterjar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.NodeState;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the commands against a real control server, and checks their output and the state of the cluster. */
 class RemoteCommandsTest {
@@ -179,7 +179,7 @@ class RemoteCommandsTest {
             JsonNode owner =
                     Json.parse(run("api", "GET", "/v1/keys/owner?key=" + key).succeeds());
 
-            assertThat(owner.path("key").asText()).isEqualTo(key);
+            assertThat(owner.path("key").asString()).isEqualTo(key);
             assertThat(owner.path("slot").asInt()).isEqualTo(EmbeddedCluster.slotOf(key));
         }
     }

@@ -2,8 +2,6 @@ package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.testing.ProcessExit;
 import java.io.IOException;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class UpCommandTest {
     private final Path home;
@@ -46,7 +46,7 @@ class UpCommandTest {
                     .contains(
                             "node-1  " + address(ready, 0) + "  master of slots 0-5460",
                             "redis-cli -c -p " + port(address(ready, 0)),
-                            ready.path("consoleUrl").asText());
+                            ready.path("consoleUrl").asString());
 
             run("isolate", "node-1").succeeds();
             run("await", "master-changed", "node-1", "--slot", "0", "--fast-forward")
@@ -115,8 +115,8 @@ class UpCommandTest {
                     .containsPattern(
                             "Master orders: +redis-cli -p " + port(address(up.awaitJson(), 0)) + " --askpass\n")
                     .containsPattern(
-                            "Sentinel: +redis-cli -p " + port(sentinels.path(0).asText()) + "\n");
-            try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()), 60_000)) {
+                            "Sentinel: +redis-cli -p " + port(sentinels.path(0).asString()) + "\n");
+            try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asString()), 60_000)) {
                 assertThat(jedis.sentinelMaster("orders")).containsEntry("down-after-milliseconds", "3000");
             }
             assertThat(run("status").succeeds())
@@ -171,7 +171,7 @@ class UpCommandTest {
             assertThat(up("--name", "default").fails(1))
                     .contains("is already running", "clusterjar down --name default");
             assertThat(run("status", "--name", "default-2").succeeds()).contains(address(ready, 0));
-            assertThat(run("status", "--url", ready.path("url").asText()).succeeds())
+            assertThat(run("status", "--url", ready.path("url").asString()).succeeds())
                     .contains(address(ready, 0));
             assertThat(Invocation.start(
                                     Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_NAME", "default-2"),
@@ -187,7 +187,7 @@ class UpCommandTest {
                     .contains("matches no deployment");
             String firstUrl = Json.parse(Files.readString(home.resolve("default.json")))
                     .path("url")
-                    .asText();
+                    .asString();
             assertThat(runWith("CLUSTERJAR_URL", firstUrl, "down").succeeds()).isEqualTo("Stopped default\n");
             assertThat(first.exitCode()).isZero();
             assertThat(run("status").succeeds()).contains(address(ready, 0));
@@ -208,7 +208,7 @@ class UpCommandTest {
 
             Files.writeString(file, stale);
             try (Invocation up = up("--standalone", "--json")) {
-                assertThat(up.awaitJson().path("name").asText()).isEqualTo("default");
+                assertThat(up.awaitJson().path("name").asString()).isEqualTo("default");
             }
         }
         assertThat(unrelated).exists();
@@ -219,7 +219,7 @@ class UpCommandTest {
     void shouldHideTheTokenFromOtherUsersWhenItWritesTheStateFile() throws Exception {
         try (Invocation up = up("--standalone", "--json")) {
             Path file = home.resolve("default.json");
-            String token = up.awaitJson().path("token").asText();
+            String token = up.awaitJson().path("token").asString();
 
             assertThat(file).content().contains(token);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -318,7 +318,7 @@ class UpCommandTest {
                 }
                 """);
         try (Invocation up = up("--json", "--replicas=0", "--predixy=" + config)) {
-            int port = port(up.awaitJson().path("proxyAddresses").path(0).asText());
+            int port = port(up.awaitJson().path("proxyAddresses").path(0).asString());
             try (Jedis jedis = new Jedis("127.0.0.1", port, 60_000)) {
                 assertThat(List.of(jedis.set("a", "1"), jedis.set("b", "2"))).containsOnly("OK");
             }
@@ -340,7 +340,7 @@ class UpCommandTest {
     }
 
     private static String address(JsonNode ready, int index) {
-        return ready.path("addresses").path(index).asText();
+        return ready.path("addresses").path(index).asString();
     }
 
     private static int port(String address) {

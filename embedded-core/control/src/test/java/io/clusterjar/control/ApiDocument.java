@@ -2,10 +2,10 @@ package io.clusterjar.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /** The served OpenAPI document, with a validator for the part of JSON Schema that it uses. */
 record ApiDocument(JsonNode root) {
@@ -40,7 +40,7 @@ record ApiDocument(JsonNode root) {
     }
 
     JsonNode resolve(JsonNode node) {
-        return node.has("$ref") ? root.requiredAt(node.get("$ref").asText().substring(1)) : node;
+        return node.has("$ref") ? root.requiredAt(node.get("$ref").asString().substring(1)) : node;
     }
 
     /** Asserts that the operation documents the response's status, media type and every field. */
@@ -86,8 +86,8 @@ record ApiDocument(JsonNode root) {
 
     private void validateFields(JsonNode schema, JsonNode value, String path, List<String> violations) {
         for (JsonNode name : schema.path("required")) {
-            if (!value.has(name.asText())) {
-                violations.add(path + "." + name.asText() + " is missing");
+            if (!value.has(name.asString())) {
+                violations.add(path + "." + name.asString() + " is missing");
             }
         }
         for (var field : schema.path("properties").properties()) {
@@ -113,8 +113,8 @@ record ApiDocument(JsonNode root) {
         if (type.isArray()) {
             return type.valueStream().anyMatch(choice -> hasType(choice, value));
         }
-        return type.asText().equals("integer")
+        return type.asString().equals("integer")
                 ? value.isIntegralNumber()
-                : value.getNodeType().name().equalsIgnoreCase(type.asText());
+                : value.getNodeType().name().equalsIgnoreCase(type.asString());
     }
 }

@@ -2,8 +2,6 @@ package io.clusterjar.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.session.Session;
 import java.io.IOException;
@@ -14,6 +12,8 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A control server on loopback with an HTTP client. It owns the deployment. In bodies, {@code '} stands for {@code "},
@@ -31,11 +31,7 @@ public final class ApiFixture implements AutoCloseable {
 
     public record Response(int status, HttpHeaders headers, String text) {
         public JsonNode json() {
-            try {
-                return MAPPER.readTree(text);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return MAPPER.readTree(text);
         }
 
         /** Asserts a 2xx status and returns the body. */

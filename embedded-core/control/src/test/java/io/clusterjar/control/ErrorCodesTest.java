@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.http.Router;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Each failure has the status, error code and field that clients rely on. */
 class ErrorCodesTest {
@@ -59,8 +59,8 @@ class ErrorCodesTest {
         JsonNode error =
                 api.send(words[0], words[1], words.length == 3 ? words[2] : "").error(status);
 
-        assertThat(error.path("code").textValue()).isEqualTo(code);
-        assertThat(error.path("field").textValue()).isEqualTo(field);
+        assertThat(error.path("code").stringValue(null)).isEqualTo(code);
+        assertThat(error.path("field").stringValue(null)).isEqualTo(field);
     }
 
     @Test
@@ -136,6 +136,7 @@ class ErrorCodesTest {
     }
 
     private static void assertRefused(HttpRequest.Builder request, int status, String code) {
-        assertThat(ApiFixture.send(request).error(status).path("code").asText()).isEqualTo(code);
+        assertThat(ApiFixture.send(request).error(status).path("code").asString())
+                .isEqualTo(code);
     }
 }

@@ -26,17 +26,6 @@ class ModuleBoundaryTest {
         assertNoMatch("java\\.nio\\.file|java\\.io\\.(File|RandomAccessFile)|ProcessBuilder|Runtime\\.getRuntime");
     }
 
-    @Test
-    void shouldOpenEveryPackageToJacksonWhenItHasJsonRecords() throws IOException {
-        String descriptor = Files.readString(SOURCES.resolve("module-info.java"));
-        for (Path source : sources()) {
-            if (Files.readString(source).contains("@JsonPropertyDescription")) {
-                String name = SOURCES.relativize(source.getParent()).toString().replaceAll("[/\\\\]", ".");
-                assertThat(descriptor).contains("opens " + name + " to");
-            }
-        }
-    }
-
     private static void assertNoMatch(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         for (Path source : sources()) {

@@ -2,8 +2,6 @@ package io.clusterjar.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.control.ApiDocument.Operation;
 import io.clusterjar.testing.GeneratedPage;
@@ -16,6 +14,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class OpenApiTest {
     /** One successful request for every route. {@code FAULT} is the ID of the latest fault. */
@@ -111,8 +111,8 @@ class OpenApiTest {
                 .containsExactlyInAnyOrderElementsOf(Routes.all().stream()
                         .map(route -> route.method() + " " + route.path())
                         .toList());
-        assertThat(document.root().findValuesAsText("operationId")).doesNotHaveDuplicates();
-        assertThat(document.root().findValuesAsText("$ref"))
+        assertThat(document.root().findValuesAsString("operationId")).doesNotHaveDuplicates();
+        assertThat(document.root().findValuesAsString("$ref"))
                 .allMatch(
                         reference -> document.root().at(reference.substring(1)).isObject());
         assertThat(Manual.page("docs/reference/control-api.md").find("`([A-Z]+ /v1/[^`?]*)`"))
@@ -127,7 +127,7 @@ class OpenApiTest {
         for (var schema : document.root().at("/components/schemas").properties()) {
             assertThat(schema.getKey()).as("records with the same name").doesNotMatch(".*\\d");
             for (var field : schema.getValue().get("properties").properties()) {
-                if (field.getValue().path("description").asText().isBlank()) {
+                if (field.getValue().path("description").asString().isBlank()) {
                     undescribed.add(schema.getKey() + "." + field.getKey());
                 }
             }
@@ -152,14 +152,14 @@ class OpenApiTest {
             document.check(operation, response);
             unvisited.remove(operation);
             if (words[0].equals("POST") && response.json().hasNonNull("fault")) {
-                fault = response.json().at("/fault/id").asText();
+                fault = response.json().at("/fault/id").asString();
             }
         }
         assertThat(unvisited).isEmpty();
     }
 
     @Test
-    void shouldReportViolationsWhenResponseDiffersFromSchema() throws IOException {
+    void shouldReportViolationsWhenResponseDiffersFromSchema() {
         JsonNode wrong = new ObjectMapper().readTree("{\"error\":{\"code\":1,\"other\":true}}");
         List<String> violations = new ArrayList<>();
 

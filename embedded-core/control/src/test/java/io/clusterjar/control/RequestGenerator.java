@@ -1,15 +1,15 @@
 package io.clusterjar.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.control.ApiDocument.Operation;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Generates requests from the schemas of the OpenAPI document. No value names another host or port. */
 final class RequestGenerator {
@@ -67,10 +67,10 @@ final class RequestGenerator {
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         for (JsonNode reference : operation.definition().path("parameters")) {
             JsonNode parameter = document.resolve(reference);
-            String name = parameter.get("name").asText();
-            String text = (isOdd() ? JSON.textNode(pick(ODD_TEXT)) : value(name, parameter.get("schema"))).asText();
+            String name = parameter.get("name").asString();
+            String text = (isOdd() ? JSON.stringNode(pick(ODD_TEXT)) : value(name, parameter.get("schema"))).asString();
             String encoded = URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-            if (parameter.get("in").asText().equals("path")) {
+            if (parameter.get("in").asString().equals("path")) {
                 path = path.replace("{" + name + "}", encoded.isEmpty() ? "%20" : encoded);
             } else if (name.equals("follow")) {
                 query.add("follow=false");
@@ -88,7 +88,7 @@ final class RequestGenerator {
 
     /** Adds the field that an error reports as missing, or removes the one it refuses. Returns false if neither helps. */
     boolean repair(Operation operation, ObjectNode body, JsonNode error) {
-        String field = error.path("field").asText();
+        String field = error.path("field").asString();
         JsonNode schema =
                 document.resolve(operation.requestSchema()).path("properties").path(field);
         if (schema.isMissingNode()) {
@@ -122,13 +122,13 @@ final class RequestGenerator {
         if (schema.has("enum")) {
             return schema.get("enum").get(random.nextInt(schema.get("enum").size()));
         }
-        return switch (schema.get("type").asText()) {
+        return switch (schema.get("type").asString()) {
             case "object" -> object(schema);
             case "array" -> array(name, schema.get("items"));
             case "boolean" -> JSON.booleanNode(random.nextBoolean());
             case "integer" -> JSON.numberNode(isOdd() ? pick(ODD_INTEGERS) : 1 + random.nextInt(4));
             case "number" -> JSON.numberNode(isOdd() ? pick(ODD_NUMBERS) : pick(List.of(0.5, 1.0, 2.0)));
-            default -> JSON.textNode(schema.has("format") ? duration() : text(name));
+            default -> JSON.stringNode(schema.has("format") ? duration() : text(name));
         };
     }
 
@@ -140,7 +140,7 @@ final class RequestGenerator {
         JsonNode properties = schema.get("properties");
         for (var property : properties.properties()) {
             String name = property.getKey();
-            boolean required = schema.path("required").valueStream().anyMatch(JSON.textNode(name)::equals);
+            boolean required = schema.path("required").valueStream().anyMatch(JSON.stringNode(name)::equals);
             if (required || random.nextInt(properties.size() + 1) == 0) {
                 object.set(name, value(name, property.getValue()));
             }

@@ -3,7 +3,6 @@ package io.clusterjar.cli.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.support.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A client of the control API. It is immutable, thread-safe and holds no resources.
@@ -151,8 +151,8 @@ public final class ApiClient {
                     body == null ? Json.object() : Json.parse(read(body)).path("error");
             return new ApiException(
                     status,
-                    error.path("message").asText(foreign),
-                    error.path("field").asText());
+                    error.path("message").asString(foreign),
+                    error.path("field").asString(""));
         } catch (IOException notJson) {
             return new ApiException(status, foreign, "");
         }

@@ -2,7 +2,6 @@ package io.clusterjar.cli.api;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.support.Text;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Selects the events that a person wants to read: faults, failure detection, elections and role changes. Every node
@@ -38,25 +38,25 @@ public final class EventSummary implements Predicate<JsonNode> {
     public static String line(JsonNode event) {
         String text = requireNonNull(event, "event")
                 .path("text")
-                .asText(event.path("kind").asText());
-        if (event.path("kind").asText().equals("role")) {
+                .asString(event.path("kind").asString(""));
+        if (event.path("kind").asString("").equals("role")) {
             text = text.replaceFirst(", epoch 0$", ""); // nodes outside a cluster have no epoch
         }
         return Text.line(String.format(
                 Locale.ROOT,
                 "%10s  %-10s  %s",
-                Text.seconds(event.path("timeMs").asDouble()),
-                event.path("lane").asText(""),
+                Text.seconds(event.path("timeMs").asDouble(0)),
+                event.path("lane").asString(""),
                 text));
     }
 
     @Override
     public boolean test(JsonNode event) {
-        String node = requireNonNull(event, "event").path("lane").asText("");
-        String other = event.path("other").asText("");
-        String text = event.path("text").asText();
+        String node = requireNonNull(event, "event").path("lane").asString("");
+        String other = event.path("other").asString("");
+        String text = event.path("text").asString("");
         JsonNode fields = event.path("fields");
-        return switch (event.path("kind").asText()) {
+        return switch (event.path("kind").asString("")) {
             case "paused",
                     "resumed",
                     "fault-begun",
@@ -72,13 +72,14 @@ public final class EventSummary implements Predicate<JsonNode> {
             case "deployment" -> onDeployment(text);
             case "started" -> !masters.isEmpty(); // the first start precedes all roles
             case "stopped", "crashed", "failed" -> onDown(node);
-            case "role" -> onRole(node, fields.path("master").asInt() == 1 ? node : other);
+            case "role" -> onRole(node, fields.path("master").asInt(0) == 1 ? node : other);
             case "suspected" -> !isSuspected(other) && suspicions.putIfAbsent(node, other) == null;
             case "fail" -> failed.add(other);
             case "recovered" -> onRecovered(node, other);
-            case "state" -> onClusterState(node, fields.path("ok").asInt() == 1);
+            case "state" -> onClusterState(node, fields.path("ok").asInt(0) == 1);
             case "election-barred" -> isNew("barred " + node, text);
-            case "vote-refused" -> !fields.path("why").asText().equals("NOT_A_VOTER") && isNew("denied " + other, text);
+            case "vote-refused" ->
+                !fields.path("why").asString("").equals("NOT_A_VOTER") && isNew("denied " + other, text);
             case "elected" -> {
                 justElected.add(node);
                 yield true;
@@ -87,7 +88,7 @@ public final class EventSummary implements Predicate<JsonNode> {
             case "link-down" -> !justElected.contains(node) && awaitingLink.add(node);
             case "link-up" -> awaitingLink.remove(node);
             case "sentinel" -> onSentinel(text);
-            case "lost-write" -> isNew("lost " + node, fields.path("discarded").asText());
+            case "lost-write" -> isNew("lost " + node, fields.path("discarded").asString(""));
             default -> false;
         };
     }

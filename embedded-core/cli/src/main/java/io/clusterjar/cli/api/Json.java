@@ -2,22 +2,23 @@ package io.clusterjar.cli.api;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.support.Text;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes JSON trees with Jackson's streaming parser and generator. An {@code ObjectMapper} would load several
@@ -44,7 +45,7 @@ public final class Json {
     /** Returns the elements of an array as text. A missing or null node has none. */
     public static List<String> strings(JsonNode array) {
         List<String> strings = new ArrayList<>();
-        requireNonNull(array, "array").forEach(element -> strings.add(element.asText()));
+        requireNonNull(array, "array").forEach(element -> strings.add(element.asString("")));
         return strings;
     }
 
@@ -54,27 +55,27 @@ public final class Json {
      * @throws IOException if the text is not JSON
      */
     public static JsonNode parse(String text) throws IOException {
-        try (JsonParser parser = FACTORY.createParser(requireNonNull(text, "text"))) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), requireNonNull(text, "text"))) {
             if (parser.nextToken() == null) {
-                throw new JsonParseException(parser, "no content");
+                throw new IOException("no content");
             }
             return read(parser);
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
     /** Returns the value as one line of ASCII. */
     public static String write(JsonNode value) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator generator = FACTORY.createGenerator(text)) {
+        try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             write(requireNonNull(value, "value"), generator);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return Text.json(text.toString());
     }
 
     /** The parser limits the nesting depth, and with it this recursion. */
-    private static JsonNode read(JsonParser parser) throws IOException {
+    private static JsonNode read(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 ObjectNode object = object();
@@ -92,7 +93,7 @@ public final class Json {
                 }
                 yield array;
             }
-            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
             case VALUE_NUMBER_INT -> NODES.numberNode(parser.getLongValue());
             case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
             case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
@@ -100,12 +101,12 @@ public final class Json {
         };
     }
 
-    private static void write(JsonNode value, JsonGenerator generator) throws IOException {
+    private static void write(JsonNode value, JsonGenerator generator) {
         switch (value.getNodeType()) {
             case OBJECT -> {
                 generator.writeStartObject();
                 for (Map.Entry<String, JsonNode> field : value.properties()) {
-                    generator.writeFieldName(field.getKey());
+                    generator.writeName(field.getKey());
                     write(field.getValue(), generator);
                 }
                 generator.writeEndObject();
@@ -117,8 +118,8 @@ public final class Json {
                 }
                 generator.writeEndArray();
             }
-            case STRING -> generator.writeString(value.textValue());
-            case NUMBER -> generator.writeNumber(value.asText());
+            case STRING -> generator.writeString(value.stringValue());
+            case NUMBER -> generator.writeNumber(value.asString());
             case BOOLEAN -> generator.writeBoolean(value.booleanValue());
             default -> generator.writeNull();
         }

@@ -43,7 +43,7 @@ final class ReadTimeouts {
     private static Duration waitLimit(String body) {
         try {
             Duration timeout =
-                    Durations.parse("timeout", Json.parse(body).path("timeout").asText(DEFAULT_WAIT.toString()));
+                    Durations.parse("timeout", Json.parse(body).path("timeout").asString(DEFAULT_WAIT.toString()));
             return timeout.compareTo(LONGEST) > 0 ? DEFAULT_WAIT : timeout;
         } catch (IOException | IllegalArgumentException rejectedByTheServer) {
             return DEFAULT_WAIT;

@@ -3,7 +3,6 @@ package io.clusterjar.cli.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.UsageException;
@@ -22,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The directory with one {@link StateFile} per deployment: {@code CLUSTERJAR_HOME} or {@code ~/.clusterjar}. */
 public final class StateDirectory {
@@ -161,18 +161,18 @@ public final class StateDirectory {
     private Optional<StateFile> read(String name) {
         try (InputStream in = Files.newInputStream(fileOf(name))) {
             JsonNode json = Json.parse(new String(in.readNBytes(MAX_FILE_BYTES), UTF_8));
-            URI url = new URI(json.path("url").asText());
+            URI url = new URI(json.path("url").asString(""));
             boolean valid = ApiUrls.address(url).isPresent()
-                    && json.path("token").isTextual()
-                    && json.path("pid").asLong() > 0;
+                    && json.path("token").isString()
+                    && json.path("pid").asLong(0) > 0;
             return valid
                     ? Optional.of(new StateFile(
                             name,
                             fileOf(name),
                             url,
-                            json.path("token").asText(),
-                            json.path("pid").asLong(),
-                            json.path("startedAtMs").asLong()))
+                            json.path("token").asString(""),
+                            json.path("pid").asLong(0),
+                            json.path("startedAtMs").asLong(0)))
                     : Optional.empty();
         } catch (IOException | URISyntaxException notAStateFile) {
             return Optional.empty();

@@ -2,7 +2,6 @@ package io.clusterjar.cli.demo;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
@@ -23,6 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** The {@code demo} command: lists the guided demos, or runs one through a control API that it starts itself. */
 @Command(
@@ -108,7 +108,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private static JsonNode start(ApiClient api, String demo) {
-        List<String> names = api.get("/v1/demos").path("demos").findValuesAsText("name");
+        List<String> names = api.get("/v1/demos").path("demos").findValuesAsString("name");
         if (!names.contains(demo)) {
             throw new UsageException(
                     "unknown demo '" + Text.line(demo) + "'; the demos are " + String.join(", ", names));
@@ -119,7 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
     /** Runs the remaining steps of a started demo, and returns the exit code. */
     int play(ApiClient api, JsonNode started) {
         StoryPrinter printer = new StoryPrinter(context, commands);
-        String demo = started.path("name").asText();
+        String demo = started.path("name").asString("");
         JsonNode status = started;
         printer.printHeading(status);
         while (!status.hasNonNull("verdict")) {
@@ -128,7 +128,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
         printer.printVerdict(status.path("verdict"));
         printer.printFooter(demo, noTimeline ? null : writeTimeline(api, demo));
-        return status.path("verdict").path("asExpected").asBoolean() ? ExitCode.OK : ExitCode.SOFTWARE;
+        return status.path("verdict").path("asExpected").asBoolean(false) ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
     /** Returns the page's path, or null after a warning. A file that an option requested must be written. */
@@ -157,7 +157,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private int openConsole(String demo) {
         UpCommand up = new UpCommand(context, api -> {
-            String title = start(api, demo).path("title").asText();
+            String title = start(api, demo).path("title").asString("");
             context.out().println("The demo \"" + title + "\" is ready in the console, on a deployment of its own.");
             context.out().println("When you exit the demo, the console shows this cluster:");
             context.out().println();

@@ -1,6 +1,5 @@
 package io.clusterjar.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
+import tools.jackson.databind.JsonNode;
 
 /** Lays out the responses of the demo routes for a terminal. */
 final class StoryPrinter {
@@ -27,45 +27,45 @@ final class StoryPrinter {
     }
 
     void printCatalogue(JsonNode demos) {
-        int width = demos.findValuesAsText("name").stream()
+        int width = demos.findValuesAsString("name").stream()
                 .mapToInt(String::length)
                 .max()
                 .orElse(0);
         for (JsonNode demo : demos) {
-            String name = demo.path("name").asText();
+            String name = demo.path("name").asString("");
             out.println(name
                     + " ".repeat(width - name.length() + 2)
-                    + demo.path("summary").asText());
+                    + demo.path("summary").asString(""));
         }
         out.println();
         out.println("Run one with 'clusterjar demo NAME', or watch it with 'clusterjar demo NAME --console'.");
     }
 
     void printHeading(JsonNode status) {
-        print("", "", status.path("title").asText(), Ansi.Style.bold);
-        print("", "", status.path("summary").asText() + " Times are cluster time.", null);
+        print("", "", status.path("title").asString(""), Ansi.Style.bold);
+        print("", "", status.path("summary").asString("") + " Times are cluster time.", null);
         out.println();
     }
 
     void printLatestStep(JsonNode status) {
-        int number = status.path("completed").asInt();
+        int number = status.path("completed").asInt(0);
         JsonNode step = status.path("steps").path(number - 1);
         String margin = String.format(
-                Locale.ROOT, "%2d %6.1fs  ", number, step.path("timeMs").asLong() / 1000.0);
-        boolean happened = step.path("outcome").asText().equals("as-scripted");
-        print(margin, INDENT, (happened ? "" : "Script: ") + step.path("text").asText(), null);
+                Locale.ROOT, "%2d %6.1fs  ", number, step.path("timeMs").asLong(0) / 1000.0);
+        boolean happened = step.path("outcome").asString("").equals("as-scripted");
+        print(margin, INDENT, (happened ? "" : "Script: ") + step.path("text").asString(""), null);
         if (commands) {
             for (JsonNode action : step.path("actions")) {
-                out.println(INDENT + "$ " + Text.line(action.path("cli").asText()));
+                out.println(INDENT + "$ " + Text.line(action.path("cli").asString("")));
             }
         }
-        print(INDENT + "-> ", INDENT + "   ", step.path("result").asText(), Ansi.Style.fg_cyan);
+        print(INDENT + "-> ", INDENT + "   ", step.path("result").asString(""), Ansi.Style.fg_cyan);
     }
 
     void printVerdict(JsonNode verdict) {
         out.println();
-        String label = verdict.path("asExpected").asBoolean() ? "Verdict:    " : "UNEXPECTED: ";
-        print(label, INDENT, verdict.path("text").asText(), Ansi.Style.bold);
+        String label = verdict.path("asExpected").asBoolean(false) ? "Verdict:    " : "UNEXPECTED: ";
+        print(label, INDENT, verdict.path("text").asString(""), Ansi.Style.bold);
     }
 
     void printFooter(String demo, @Nullable Path timeline) {

@@ -1,7 +1,5 @@
 package io.clusterjar.cli.edge;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Table;
@@ -20,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The command {@code edge status}. */
 @Command(

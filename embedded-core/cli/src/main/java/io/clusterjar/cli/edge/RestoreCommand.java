@@ -1,6 +1,5 @@
 package io.clusterjar.cli.edge;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
@@ -24,6 +23,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The command {@code edge restore}. */
 @Command(

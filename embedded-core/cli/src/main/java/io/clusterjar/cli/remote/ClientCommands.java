@@ -1,7 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
@@ -14,6 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that act as clients of the deployment. */
 @SuppressWarnings("UnusedVariable") // body() reads the annotated fields
@@ -35,7 +35,7 @@ final class ClientCommands {
         @Override
         void print(JsonNode response, PrintStream out) {
             super.print(response, out);
-            if (response.path("created").asBoolean()) {
+            if (response.path("created").asBoolean(false)) {
                 List<String> others = Json.strings(response.path("otherClients"));
                 out.println(Text.line("Created the new client " + name
                         + (others.isEmpty() ? "" : "; the other clients are " + String.join(", ", others))));
@@ -84,7 +84,7 @@ final class ClientCommands {
             List<String> sentinels = Json.strings(response.path("sentinelAddresses"));
             String endpoints = response.path("endpointAddresses").properties().stream()
                     .map(endpoint -> "; " + endpoint.getKey() + ": "
-                            + endpoint.getValue().asText())
+                            + endpoint.getValue().asString(""))
                     .collect(Collectors.joining());
             return super.summary(response) + "; addresses: "
                     + String.join(",", Json.strings(response.path("addresses")))
@@ -149,11 +149,11 @@ final class ClientCommands {
             if (count == null) {
                 return super.summary(response);
             }
-            return name + ": " + response.path("acknowledged").asLong() + " acknowledged, "
-                    + response.path("refused").asLong() + " refused, "
-                    + response.path("unknown").asLong() + " unknown"
+            return name + ": " + response.path("acknowledged").asLong(0) + " acknowledged, "
+                    + response.path("refused").asLong(0) + " refused, "
+                    + response.path("unknown").asLong(0) + " unknown"
                     + (response.hasNonNull("lastError")
-                            ? "; last error: " + response.path("lastError").asText()
+                            ? "; last error: " + response.path("lastError").asString("")
                             : "");
         }
     }
@@ -206,14 +206,14 @@ final class ClientCommands {
             List<String> redirects = Json.strings(response.path("redirects"));
             if (!redirects.isEmpty()) {
                 out.println(Text.line("-> Redirected to "
-                        + response.path("node").asText() + " (" + String.join(", ", redirects) + ")"));
+                        + response.path("node").asString("") + " (" + String.join(", ", redirects) + ")"));
             }
-            out.println(Text.lines(response.path("text").asText()));
+            out.println(Text.lines(response.path("text").asString("")));
         }
 
         @Override
         int exitCode(JsonNode response) {
-            return response.path("error").asBoolean() ? ExitCode.SOFTWARE : ExitCode.OK;
+            return response.path("error").asBoolean(false) ? ExitCode.SOFTWARE : ExitCode.OK;
         }
     }
 }

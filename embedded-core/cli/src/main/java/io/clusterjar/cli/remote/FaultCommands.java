@@ -1,7 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.CommandException;
@@ -15,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that inject and remove faults. */
 @SuppressWarnings("UnusedVariable") // body() reads the annotated fields
@@ -26,7 +26,7 @@ final class FaultCommands {
             "blackhole: drop packets (default); hold: buffer them; reset: reset connections.";
 
     /** A short form of {@code inject} for one kind of fault, which has the name of the command. */
-    private abstract static class ShortForm extends JsonCommand {
+    abstract static class ShortForm extends JsonCommand {
         @Override
         JsonNode request(ApiClient api) {
             ObjectNode body =
@@ -34,7 +34,7 @@ final class FaultCommands {
             for (String group : List.of("a", "b")) {
                 if (body.has(group)) {
                     JsonNode words = body.get(group);
-                    String names = words.isArray() ? String.join(",", Json.strings(words)) : words.asText();
+                    String names = words.isArray() ? String.join(",", Json.strings(words)) : words.asString("");
                     // Empty names are kept, so that a typo cannot widen a fault to all links.
                     body.set(group, Json.array(List.of(names.split(",", -1))));
                 }
@@ -44,7 +44,7 @@ final class FaultCommands {
     }
 
     /** The options that restrict a network fault to some of the traffic. */
-    private abstract static class NetworkShortForm extends ShortForm {
+    abstract static class NetworkShortForm extends ShortForm {
         @Option(names = "--one-way", order = 10, description = "Affect only the traffic that the first endpoints send.")
         private boolean oneWay;
 
@@ -183,7 +183,7 @@ final class FaultCommands {
                 if (Json.strings(fault.path("a")).contains(name)
                         || Json.strings(fault.path("b")).contains(name)) {
                     result.withArrayProperty("actions")
-                            .add(api.delete(FAULTS + "/" + fault.path("id").asLong())
+                            .add(api.delete(FAULTS + "/" + fault.path("id").asLong(0))
                                     .path("action"));
                 }
             }
@@ -228,10 +228,10 @@ final class FaultCommands {
         Table table = new Table().row("FAULT", "KIND", "SINCE", "DESCRIPTION");
         for (JsonNode fault : faults) {
             table.row(
-                    fault.path("id").asText(),
-                    fault.path("kind").asText(),
-                    Text.seconds(fault.path("sinceMs").asDouble()),
-                    fault.path("description").asText());
+                    fault.path("id").asString(""),
+                    fault.path("kind").asString(""),
+                    Text.seconds(fault.path("sinceMs").asDouble(0)),
+                    fault.path("description").asString(""));
         }
         table.print(out);
     }

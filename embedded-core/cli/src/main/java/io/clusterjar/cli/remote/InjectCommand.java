@@ -1,6 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.internal.fault.spec.FaultTable;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** The {@code inject} command, which takes any fault in the text form. */
 @Command(
@@ -90,7 +90,7 @@ final class InjectCommand extends JsonCommand {
     String summary(JsonNode response) {
         List<String> ids = response.hasNonNull("fault")
                 ? List.of()
-                : response.path("faults").findValuesAsText("id");
+                : response.path("faults").findValuesAsString("id");
         return super.summary(response) + (ids.isEmpty() ? "" : " (faults " + String.join(", ", ids) + ")");
     }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
@@ -8,6 +7,7 @@ import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** A command with one JSON response, which it prints as text or, with {@code --json}, unchanged. */
 abstract class JsonCommand extends RemoteCommand {
@@ -25,7 +25,7 @@ abstract class JsonCommand extends RemoteCommand {
     String summary(JsonNode response) {
         String description = Results.of(response.path("action"));
         return response.hasNonNull("fault")
-                ? description + " (fault " + response.path("fault").path("id").asText() + ")"
+                ? description + " (fault " + response.path("fault").path("id").asString("") + ")"
                 : description;
     }
 

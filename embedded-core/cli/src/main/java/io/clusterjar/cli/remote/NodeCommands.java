@@ -1,7 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
@@ -13,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that operate nodes and move roles or slots. */
 @SuppressWarnings("UnusedVariable") // body() reads the annotated fields
@@ -184,7 +184,7 @@ final class NodeCommands {
         @Override
         String summary(JsonNode response) {
             return super.summary(response) + "; "
-                    + Text.count(response.path("keysMoved").asLong(), "key") + " moved";
+                    + Text.count(response.path("keysMoved").asLong(0), "key") + " moved";
         }
     }
 

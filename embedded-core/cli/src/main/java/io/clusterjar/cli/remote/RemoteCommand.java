@@ -1,6 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.ApiException;
 import io.clusterjar.cli.api.ConnectionOptions;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A command that uses the control API of a running deployment. The Java field of an option or argument has the name of

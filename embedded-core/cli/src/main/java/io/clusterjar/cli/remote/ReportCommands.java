@@ -2,7 +2,6 @@ package io.clusterjar.cli.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.EventSummary;
 import io.clusterjar.cli.api.Json;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** The commands that report what happened. */
 final class ReportCommands {
@@ -130,20 +130,20 @@ final class ReportCommands {
                         new Table().row("ACKNOWLEDGED", "DISCARDED", "CLIENT", "NODE", "CAUSE", "PERMITTED", "REQUEST");
                 for (JsonNode write : writes) {
                     table.row(
-                            Text.seconds(write.path("acknowledgedAtMs").asDouble()),
-                            Text.seconds(write.path("discardedAtMs").asDouble()),
-                            write.path("client").asText("-"),
-                            write.path("node").asText("-"),
-                            write.path("cause").asText(),
-                            write.path("permitted").asBoolean() ? "yes" : "no",
-                            write.path("request").asText());
+                            Text.seconds(write.path("acknowledgedAtMs").asDouble(0)),
+                            Text.seconds(write.path("discardedAtMs").asDouble(0)),
+                            write.path("client").asString("-"),
+                            write.path("node").asString("-"),
+                            write.path("cause").asString(""),
+                            write.path("permitted").asBoolean(false) ? "yes" : "no",
+                            write.path("request").asString(""));
                 }
                 table.print(out);
             }
-            long count = response.path("count").asLong();
+            long count = response.path("count").asLong(0);
             out.println(Text.count(count, "lost write")
                     + (count > writes.size() ? ", of which " + writes.size() + " are listed" : "")
-                    + (response.path("complete").asBoolean()
+                    + (response.path("complete").asBoolean(false)
                             ? ""
                             : "; the recording is incomplete, so there may be more"));
         }

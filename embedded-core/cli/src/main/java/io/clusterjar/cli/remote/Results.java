@@ -1,13 +1,13 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** Turns the imperative description of an action into a result: {@code Stop node-1} into {@code Stopped node-1}. */
 final class Results {
     private Results() {}
 
     static String of(JsonNode action) {
-        String description = action.path("description").asText();
+        String description = action.path("description").asString("");
         String verb = description.split(" ", 2)[0];
         String rest = description.substring(verb.length());
         return switch (verb) {

@@ -1,7 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Table;
@@ -13,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code status} command: a table of the nodes, followed by the stable endpoints and the active faults. */
 @Command(
@@ -35,12 +35,12 @@ final class StatusCommand extends JsonCommand {
 
     @Override
     void print(JsonNode topology, PrintStream out) {
-        boolean cluster = topology.path("kind").asText().equals("cluster");
-        out.println(Text.line(
-                topology.path("version").asText() + " " + topology.path("kind").asText() + ": "
-                        + (cluster ? (topology.path("clusterOk").asBoolean() ? "ok, " : "not ok, ") : "")
-                        + (topology.path("converged").asBoolean() ? "converged, " : "not converged, ")
-                        + TimeCommands.describe(topology.path("clock"))));
+        boolean cluster = topology.path("kind").asString("").equals("cluster");
+        out.println(Text.line(topology.path("version").asString("") + " "
+                + topology.path("kind").asString("") + ": "
+                + (cluster ? (topology.path("clusterOk").asBoolean(false) ? "ok, " : "not ok, ") : "")
+                + (topology.path("converged").asBoolean(false) ? "converged, " : "not converged, ")
+                + TimeCommands.describe(topology.path("clock"))));
         out.println();
         Table table = new Table().row(header(cluster));
         topology.path("nodes").forEach(node -> table.row(row(node, cluster)));
@@ -62,8 +62,8 @@ final class StatusCommand extends JsonCommand {
         Table table = new Table().row("ENDPOINT", "ADDRESS", "NODES");
         for (JsonNode endpoint : endpoints) {
             table.row(
-                    endpoint.path("name").asText(),
-                    endpoint.path("address").asText(),
+                    endpoint.path("name").asString(""),
+                    endpoint.path("address").asString(""),
                     String.join(",", Json.strings(endpoint.path("nodes"))));
         }
         table.print(out);
@@ -74,14 +74,14 @@ final class StatusCommand extends JsonCommand {
         Map<String, BitSet> claims = new LinkedHashMap<>();
         List<String> lines = new ArrayList<>();
         for (JsonNode node : nodes) {
-            if (!node.path("role").asText().equals("master")) {
+            if (!node.path("role").asString("").equals("master")) {
                 continue;
             }
-            String name = node.path("name").asText();
+            String name = node.path("name").asString("");
             BitSet slots = new BitSet();
             node.path("slots")
                     .forEach(range ->
-                            slots.set(range.path(0).asInt(), range.path(1).asInt() + 1));
+                            slots.set(range.path(0).asInt(0), range.path(1).asInt(0) + 1));
             claims.forEach((other, claimed) -> {
                 if (claimed.intersects(slots)) {
                     long shared = slots.stream().filter(claimed::get).count();
@@ -104,40 +104,40 @@ final class StatusCommand extends JsonCommand {
 
     private static String[] row(JsonNode node, boolean cluster) {
         List<String> cells = new ArrayList<>(List.of(
-                node.path("name").asText(),
-                node.path("address").asText(),
-                node.path("state").asText(),
+                node.path("name").asString(""),
+                node.path("address").asString(""),
+                node.path("state").asString(""),
                 role(node),
-                node.path("keys").asText(UNKNOWN),
+                node.path("keys").asString(UNKNOWN),
                 isReplica(node) && node.hasNonNull("lagBytes")
-                        ? node.path("lagBytes").asText() + " B"
+                        ? node.path("lagBytes").asString("") + " B"
                         : UNKNOWN));
         if (cluster) {
-            cells.addAll(List.of(node.path("epoch").asText(UNKNOWN), slots(node.path("slots"))));
+            cells.addAll(List.of(node.path("epoch").asString(UNKNOWN), slots(node.path("slots"))));
         }
         cells.add(notes(node, cluster));
         return cells.toArray(String[]::new);
     }
 
     private static boolean isReplica(JsonNode node) {
-        return node.path("role").asText().equals("replica");
+        return node.path("role").asString("").equals("replica");
     }
 
     private static String role(JsonNode node) {
-        if (!node.path("type").asText().equals("redis")) {
-            return node.path("type").asText();
+        if (!node.path("type").asString("").equals("redis")) {
+            return node.path("type").asString("");
         }
         return isReplica(node) && node.hasNonNull("master")
-                ? "replica of " + node.path("master").asText()
-                : node.path("role").asText(UNKNOWN);
+                ? "replica of " + node.path("master").asString("")
+                : node.path("role").asString(UNKNOWN);
     }
 
     private static String slots(JsonNode ranges) {
         List<String> texts = new ArrayList<>();
         int count = 0;
         for (JsonNode range : ranges) {
-            int first = range.path(0).asInt();
-            int last = range.path(1).asInt();
+            int first = range.path(0).asInt(0);
+            int last = range.path(1).asInt(0);
             count += last - first + 1;
             texts.add(first == last ? Integer.toString(first) : first + "-" + last);
         }

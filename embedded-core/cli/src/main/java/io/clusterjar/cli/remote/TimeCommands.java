@@ -1,6 +1,5 @@
 package io.clusterjar.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
@@ -9,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** The commands that control the clock and wait for conditions. */
 @SuppressWarnings("UnusedVariable") // body() reads the annotated fields
@@ -57,7 +57,7 @@ final class TimeCommands {
         String summary(JsonNode response) {
             return operation != null
                     ? super.summary(response)
-                    : response.path("now").asText() + ", " + describe(response);
+                    : response.path("now").asString("") + ", " + describe(response);
         }
     }
 
@@ -144,9 +144,9 @@ final class TimeCommands {
         @Override
         String summary(JsonNode response) {
             return super.summary(response) + " ("
-                    + Text.seconds(response.path("waitedMs").asDouble()) + ")"
+                    + Text.seconds(response.path("waitedMs").asDouble(0)) + ")"
                     + (response.hasNonNull("master")
-                            ? "; the master is " + response.path("master").asText()
+                            ? "; the master is " + response.path("master").asString("")
                             : "");
         }
     }
@@ -154,7 +154,7 @@ final class TimeCommands {
     /** Describes a clock of the API, such as {@code 12.500s since the start, frozen}. */
     static String describe(JsonNode clock) {
         double speed = clock.path("speed").asDouble(1);
-        return Text.seconds(clock.path("timeMs").asDouble()) + " since the start"
-                + (clock.path("frozen").asBoolean() ? ", frozen" : "") + (speed == 1 ? "" : ", speed " + speed);
+        return Text.seconds(clock.path("timeMs").asDouble(0)) + " since the start"
+                + (clock.path("frozen").asBoolean(false) ? ", frozen" : "") + (speed == 1 ? "" : ", speed " + speed);
     }
 }

@@ -1,11 +1,11 @@
 package io.clusterjar.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.cli.api.Json;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import java.nio.file.Path;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output of {@code simulate --json}. */
 final class JsonReport {
@@ -13,8 +13,7 @@ final class JsonReport {
 
     /** Returns one line of JSON. */
     static String of(Outcome outcome) {
-        ObjectNode root = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode root = Json.object()
                 .put("passed", outcome.failures().isEmpty())
                 .put("runs", outcome.runs())
                 .put("failed", outcome.failures().size())
@@ -35,7 +34,7 @@ final class JsonReport {
             Path timeline = failure.timeline();
             node.put("timeline", timeline == null ? null : timeline.toString());
         }
-        return root.toString();
+        return Json.write(root);
     }
 
     private static ObjectNode describe(ObjectNode node, SeedResult run) {

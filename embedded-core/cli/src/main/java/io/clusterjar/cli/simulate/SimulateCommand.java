@@ -118,7 +118,7 @@ public final class SimulateCommand implements Callable<Integer> {
         checkOptions(parsed);
         Outcome outcome = run();
         if (json) {
-            context.out().println(Text.json(JsonReport.of(outcome)));
+            context.out().println(JsonReport.of(outcome));
         } else {
             new TextReport(context.out(), line -> ReplayCommand.of(parsed, line)).print(outcome, details);
         }

@@ -1,6 +1,5 @@
 package io.clusterjar.cli.up;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
@@ -16,6 +15,7 @@ import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
 import java.io.PrintStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code up} prints when the deployment is ready, for people and for scripts. */
 record Announcement(RedisDeployment deployment, ControlServer server, StateFile state) {

@@ -58,7 +58,7 @@ final class Detacher {
                     .thenCompose(marked -> marked
                             ? CompletableFuture.completedFuture(true)
                             : process.onExit().thenApply(_ -> false));
-            var unused = ready.whenComplete((_, _) -> context.stop().countDown());
+            var _ = ready.whenComplete((_, _) -> context.stop().countDown());
             guard.awaitStop();
             try {
                 if (ready.getNow(false)) {

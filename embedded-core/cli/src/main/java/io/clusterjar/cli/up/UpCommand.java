@@ -205,7 +205,7 @@ public final class UpCommand implements Callable<Integer> {
             }
             ChildProcess running = ChildProcess.start(child);
             try (running) {
-                var unused = running.process().onExit().thenRun(context.stop()::countDown);
+                var _ = running.process().onExit().thenRun(context.stop()::countDown);
                 serve(deployment, guard, log);
                 if (guard.isSignalled()) {
                     running.endAfterSignal();

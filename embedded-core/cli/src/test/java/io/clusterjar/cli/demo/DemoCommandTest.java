@@ -3,7 +3,6 @@ package io.clusterjar.cli.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.cli.Main;
 import io.clusterjar.cli.api.ApiClient;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 class DemoCommandTest {
     private final CompletableFuture<String> announced = new CompletableFuture<>();
@@ -120,7 +120,7 @@ class DemoCommandTest {
 
             ApiClient api = new ApiClient(URI.create(url.group(1)), url.group(2));
 
-            assertThat(api.get("/v1/demo").get("name").asText()).isEqualTo("majority");
+            assertThat(api.get("/v1/demo").get("name").asString()).isEqualTo("majority");
             assertThat(api.get("/v1/demo").get("completed").asInt()).isZero();
         } finally {
             stop.countDown();

@@ -2,8 +2,6 @@ package io.clusterjar.cli.packaged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** clusterjar.jar works when it is copied alone to an empty directory. */
 class ExecutableJarIT {
@@ -58,7 +58,7 @@ class ExecutableJarIT {
             assertThat(line).as(Files.readString(log)).isNotNull();
             JsonNode ready = new ObjectMapper().readTree(line);
 
-            URI console = URI.create(ready.get("consoleUrl").asText());
+            URI console = URI.create(ready.get("consoleUrl").asString());
             try (InputStream page = console.toURL().openStream()) {
                 assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
                         .contains("<script type=\"module\"");

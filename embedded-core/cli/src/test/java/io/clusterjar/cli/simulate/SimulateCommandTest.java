@@ -3,7 +3,6 @@ package io.clusterjar.cli.simulate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.Main;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.JsonNode;
 
 class SimulateCommandTest {
     private static final Pattern SHELL_WORD = Pattern.compile("['\"]([^'\"]*)['\"]|(\\S+)");
@@ -128,7 +128,7 @@ class SimulateCommandTest {
         JsonNode json = Json.parse(replay.out());
         assertThat(json.get("remark").isNull()).isTrue();
         assertThat(json.at("/failures/0/plan")).hasSize(1);
-        assertThat(commands.get(1)).contains(json.at("/failures/0/replayLine").asText());
+        assertThat(commands.get(1)).contains(json.at("/failures/0/replayLine").asString());
     }
 
     @ParameterizedTest
@@ -141,7 +141,7 @@ class SimulateCommandTest {
         JsonNode passed = Json.parse(
                 simulate("--standalone --faults none --duration 3s" + options).out());
 
-        assertThat(failed.get("failures").findValuesAsText("invariant"))
+        assertThat(failed.get("failures").findValuesAsString("invariant"))
                 .isNotEmpty()
                 .containsOnly(check);
         assertThat(passed.get("passed").asBoolean()).isTrue();

@@ -2,10 +2,10 @@ package io.clusterjar.cli.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class TextTest {
     @Test

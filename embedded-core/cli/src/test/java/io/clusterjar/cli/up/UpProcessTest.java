@@ -3,7 +3,6 @@ package io.clusterjar.cli.up;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.Main;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code up -- COMMAND} and {@code up --detach}, in JVMs of their own. */
 class UpProcessTest {

@@ -91,7 +91,7 @@ final class ReplicaMigrationStory implements Story {
         stage.expect(stage.masters().isEmpty(), "no election until this step");
         migrant = stage.await("master-changed", Map.of("key", Stage.TAG, "node", MASTER))
                 .path("master")
-                .asText();
+                .asString("");
         stage.expect(spares.contains(migrant), "a migrated replica to be elected");
         String elected = "After " + stage.sinceMark() + ", " + stage.role(migrant);
         stage.await("cluster-ok");

@@ -46,7 +46,7 @@ final class ReshardingStory implements Story {
         migration = stage.call("POST", "/v1/reshard", Map.of("to", TARGET, "key", Stage.TAG, "holdAt", "opened"))
                 .path("fault")
                 .path("id")
-                .asLong();
+                .asLong(0);
         stage.advance(1);
         return keys(stage) + "; " + owner(stage);
     }

@@ -59,7 +59,7 @@ final class SentinelStory implements Story {
         stage.expect(stage.masters().isEmpty(), "no promotion until this step");
         promoted = stage.await("master-changed", Map.of("masterName", MASTER_NAME, "node", MASTER))
                 .path("master")
-                .asText();
+                .asString("");
         took = stage.sinceMark();
         stage.expect(stage.sinceMarkMs() >= MIN_DETECTION_MS, "the promotion to wait for down-after-milliseconds");
         return "After " + took + ", " + stage.role(promoted) + "; " + sentinelsNaming(stage, promoted) + ".";

@@ -1,6 +1,5 @@
 package io.clusterjar.control.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LostWrites;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a story uses to act on its deployment and to observe it. Every change goes through a route of the API, so that
@@ -75,7 +75,7 @@ final class Stage {
 
     JsonNode call(String method, String path, @Nullable Object body) {
         JsonNode response = router.call(session, method, path, body);
-        long id = response.path("action").path("id").asLong();
+        long id = response.path("action").path("id").asLong(0);
         ownActionIds.add(id);
         session.actions().after(id - 1).stream()
                 .filter(action -> action.id() == id)
@@ -98,8 +98,8 @@ final class Stage {
     /** Stops the viewer's writers, so that the counts of the verdict are final. */
     void stopWriters() {
         for (JsonNode client : router.call(session, "GET", "/v1/clients", null).path("clients")) {
-            if (client.path("writing").asBoolean()) {
-                call("DELETE", "/v1/clients/" + client.path("name").asText() + "/writer", null);
+            if (client.path("writing").asBoolean(false)) {
+                call("DELETE", "/v1/clients/" + client.path("name").asString("") + "/writer", null);
             }
         }
     }
@@ -151,8 +151,8 @@ final class Stage {
     /** Injects a fault and returns its ID. */
     long inject(Map<String, Object> fault) {
         JsonNode injected = call("POST", "/v1/faults", fault);
-        long id = injected.path("fault").path("id").asLong();
-        faults.put(id, injected.path("fault").path("description").asText());
+        long id = injected.path("fault").path("id").asLong(0);
+        faults.put(id, injected.path("fault").path("description").asString(""));
         return id;
     }
 
@@ -182,13 +182,13 @@ final class Stage {
 
     Writes write(String client, int count, String tag) {
         JsonNode reply = call("POST", "/v1/clients/" + client + "/writes", Map.of("count", count, "key", tag));
-        acknowledged += reply.path("acknowledged").asInt();
+        acknowledged += reply.path("acknowledged").asInt(0);
         return new Writes(
                 count,
-                reply.path("acknowledged").asInt(),
-                reply.path("redirects").path("moved").asInt(),
-                reply.path("redirects").path("ask").asInt(),
-                reply.path("lastError").asText(""));
+                reply.path("acknowledged").asInt(0),
+                reply.path("redirects").path("moved").asInt(0),
+                reply.path("redirects").path("ask").asInt(0),
+                reply.path("lastError").asString(""));
     }
 
     /** Writes like {@link #write}, and expects {@code node} to acknowledge and store every write. */
@@ -222,7 +222,7 @@ final class Stage {
     String command(String node, String... args) {
         return call("POST", "/v1/nodes/" + node + "/commands", Map.of("args", List.of(args)))
                 .path("text")
-                .asText()
+                .asString("")
                 .strip();
     }
 

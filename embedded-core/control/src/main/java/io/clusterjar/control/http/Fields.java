@@ -1,6 +1,5 @@
 package io.clusterjar.control.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Validates the fields of a request. Every error names its field. */
 public final class Fields {

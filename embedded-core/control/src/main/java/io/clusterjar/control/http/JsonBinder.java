@@ -1,14 +1,7 @@
 package io.clusterjar.control.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
-import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -23,6 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Binds Jackson's tokens to a request record, without coercion. Every error names the path of its field. The record's
@@ -33,7 +33,7 @@ final class JsonBinder {
     static final int MAX_NUMBER_CHARS = 100;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNumberLength(MAX_NUMBER_CHARS)
                     .build())
@@ -51,10 +51,8 @@ final class JsonBinder {
     }
 
     static Object bindType(String body, Type type) {
-        try (JsonParser parser = FACTORY.createParser(body.isBlank() ? "{}" : body)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), body.isBlank() ? "{}" : body)) {
             return new JsonBinder(parser).document(type);
-        } catch (IOException e) {
-            throw new AssertionError("Reading a string cannot fail", e);
         }
     }
 
@@ -73,7 +71,7 @@ final class JsonBinder {
                 .toList();
     }
 
-    private Object document(Type type) throws IOException {
+    private Object document(Type type) {
         try {
             parser.nextToken();
             Object value = value(type, "");
@@ -81,20 +79,22 @@ final class JsonBinder {
                 throw malformed("unexpected content after the JSON object");
             }
             return value;
-        } catch (JsonProcessingException e) {
-            // Jackson appends its source description and the names of its own options.
-            throw malformed(e.getOriginalMessage().replaceFirst("(?s)( \\(start marker|: enable `|, from `).*", ""));
+        } catch (JacksonException e) {
+            // Jackson appends its source description and the names of its own options, and calls a field a property.
+            throw malformed(e.getOriginalMessage()
+                    .replaceFirst("(?s)( \\(start marker| \\(for \\w+ starting|: enable `|: hexadecimal|, from `).*", "")
+                    .replace("property name", "field name"));
         }
     }
 
     private ApiException malformed(String reason) {
         String message = "Malformed JSON at line " + parser.currentLocation().getLineNr() + ", column "
                 + parser.currentLocation().getColumnNr() + ": " + reason;
-        String field = pathOf(parser.getParsingContext());
+        String field = pathOf(parser.streamReadContext());
         return new ApiException(400, "malformed-json", message, field.isEmpty() ? null : field);
     }
 
-    private static String pathOf(JsonStreamContext context) {
+    private static String pathOf(TokenStreamContext context) {
         if (context.inRoot()) {
             return "";
         }
@@ -102,10 +102,10 @@ final class JsonBinder {
         if (context.inArray()) {
             return parent + "[" + context.getCurrentIndex() + "]";
         }
-        return context.hasCurrentName() ? child(parent, context.getCurrentName()) : parent;
+        return context.hasCurrentName() ? child(parent, context.currentName()) : parent;
     }
 
-    private Object value(Type type, String path) throws IOException {
+    private Object value(Type type, String path) {
         if (type instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == Map.class ? map(arguments[1], path) : list(arguments[0], path);
@@ -143,24 +143,24 @@ final class JsonBinder {
         }
         expect(token == JsonToken.VALUE_STRING, path, raw == Duration.class ? "a string such as \"15s\"" : "a string");
         if (raw == Duration.class) {
-            return Durations.parse(path, parser.getText());
+            return Durations.parse(path, parser.getString());
         }
-        return raw.isEnum() ? constant(raw, path, parser.getText()) : raw.cast(parser.getText());
+        return raw.isEnum() ? constant(raw, path, parser.getString()) : raw.cast(parser.getString());
     }
 
-    private long integer(String path, int bits) throws IOException {
+    private long integer(String path, int bits) {
         expect(parser.currentToken() == JsonToken.VALUE_NUMBER_INT, path, "an integer");
         return inRange(parser.getBigIntegerValue().bitLength() < bits, path).getLongValue();
     }
 
-    private JsonParser inRange(boolean inRange, String path) throws IOException {
+    private JsonParser inRange(boolean inRange, String path) {
         if (!inRange) {
-            throw ApiException.invalid(path, path + "=" + parser.getText() + " is out of range");
+            throw ApiException.invalid(path, path + "=" + parser.getString() + " is out of range");
         }
         return parser;
     }
 
-    private List<Object> list(Type element, String path) throws IOException {
+    private List<Object> list(Type element, String path) {
         expect(parser.currentToken() == JsonToken.START_ARRAY, path, "an array");
         List<Object> values = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -170,7 +170,7 @@ final class JsonBinder {
         return List.copyOf(values);
     }
 
-    private Map<String, Object> map(Type element, String path) throws IOException {
+    private Map<String, Object> map(Type element, String path) {
         expect(parser.currentToken() == JsonToken.START_OBJECT, path, "an object");
         Map<String, Object> values = new LinkedHashMap<>();
         for (String name = nextField(values, path); name != null; name = nextField(values, path)) {
@@ -180,7 +180,7 @@ final class JsonBinder {
         return Collections.unmodifiableMap(values);
     }
 
-    private Map<String, ?> fields(Type type, String path) throws IOException {
+    private Map<String, ?> fields(Type type, String path) {
         expect(parser.currentToken() == JsonToken.START_OBJECT, path, "an object");
         List<Property> properties = Property.of(type);
         List<String> names = properties.stream().map(Property::name).toList();
@@ -205,8 +205,8 @@ final class JsonBinder {
     }
 
     /** Returns the name of the next field and moves to its value, or returns null at the end of the object. */
-    private @Nullable String nextField(Map<String, ?> seen, String path) throws IOException {
-        String name = parser.nextFieldName();
+    private @Nullable String nextField(Map<String, ?> seen, String path) {
+        String name = parser.nextName();
         if (name != null) {
             if (seen.containsKey(name)) {
                 String field = child(path, name);

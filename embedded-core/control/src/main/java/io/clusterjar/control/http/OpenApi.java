@@ -1,13 +1,13 @@
 package io.clusterjar.control.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Derives the OpenAPI 3.1 document from route declarations. */
 public final class OpenApi {
@@ -47,7 +47,7 @@ public final class OpenApi {
         String indent = " ".repeat(depth);
         String label = indent + Json.write(field.getKey()) + ": ";
         if (depth == lineDepth || !field.getValue().isObject()) {
-            return label + field.getValue();
+            return label + Json.write(field.getValue());
         }
         StringJoiner text = new StringJoiner(",\n", label + "{\n", "\n" + indent + "}").setEmptyValue(label + "{}");
         field.getValue().properties().forEach(child -> text.add(print(child, depth + 1, lineDepth)));

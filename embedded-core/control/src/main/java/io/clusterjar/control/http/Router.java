@@ -1,6 +1,5 @@
 package io.clusterjar.control.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Session;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the route of a request, validates the request and runs the handler. Thread-safe. */
 public final class Router {

@@ -1,8 +1,5 @@
 package io.clusterjar.control.http;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -11,6 +8,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Derives the JSON schemas of OpenAPI 3.1 from Java types. Each record becomes a named component. */
 final class Schemas {
@@ -115,7 +115,7 @@ final class Schemas {
             return choice;
         }
         if (schema.has("type")) {
-            String type = schema.get("type").asText();
+            String type = schema.get("type").asString();
             schema.putArray("type").add(type).add("null");
         }
         return schema;

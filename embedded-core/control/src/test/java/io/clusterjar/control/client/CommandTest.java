@@ -2,7 +2,6 @@ package io.clusterjar.control.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandTest {
@@ -47,13 +47,13 @@ class CommandTest {
     }
 
     private String text(String line) {
-        return send(api, node.name(), line).ok().get("text").asText();
+        return send(api, node.name(), line).ok().get("text").asString();
     }
 
     private static String refusal(ApiFixture api, String node, String line) {
         JsonNode error = send(api, node, line).error(400);
-        assertThat(error.get("code").asText()).as(line).isEqualTo("command-refused");
-        return error.get("message").asText();
+        assertThat(error.get("code").asString()).as(line).isEqualTo("command-refused");
+        return error.get("message").asString();
     }
 
     private static ServerSocketChannel listener() throws IOException {
@@ -98,7 +98,7 @@ class CommandTest {
                 .findFirst()
                 .orElseThrow();
         cluster.network().isolate(other);
-        assertThat(send(api, other.name(), "GET k").ok().get("text").asText())
+        assertThat(send(api, other.name(), "GET k").ok().get("text").asString())
                 .isEqualTo("(error) MOVED " + EmbeddedCluster.slotOf("k") + " " + node.address());
     }
 
@@ -120,20 +120,20 @@ class CommandTest {
     void shouldFollowMovedOnRequestAndNameTheNodeThatAnswered() {
         ClusterNode other = otherMaster();
         JsonNode unfollowed = send(api, other.name(), "INCR k").ok();
-        assertThat(unfollowed.get("node").asText()).isEqualTo(other.name());
+        assertThat(unfollowed.get("node").asString()).isEqualTo(other.name());
         assertThat(unfollowed.get("redirects")).isEmpty();
 
         cluster.network().isolate(other);
         JsonNode followed = follow(other, "INCR k").ok();
-        assertThat(followed.get("text").asText()).isEqualTo("(integer) 1");
-        assertThat(followed.get("node").asText()).isEqualTo(node.name());
+        assertThat(followed.get("text").asString()).isEqualTo("(integer) 1");
+        assertThat(followed.get("node").asString()).isEqualTo(node.name());
         assertThat(followed.get("redirects"))
-                .extracting(JsonNode::asText)
+                .extracting(JsonNode::asString)
                 .containsExactly("MOVED " + EmbeddedCluster.slotOf("k") + " " + node.address());
-        assertThat(followed.at("/action/java").asText()).contains("cluster.client()");
+        assertThat(followed.at("/action/java").asString()).contains("cluster.client()");
 
         node.crash();
-        assertThat(follow(other, "INCR k").error(409).get("message").asText())
+        assertThat(follow(other, "INCR k").error(409).get("message").asString())
                 .startsWith("The redirect leads to " + node.name() + ", which is down");
     }
 
@@ -141,12 +141,12 @@ class CommandTest {
     void shouldFollowAskWhenACommandOrScriptUsesAMigratingSlot() {
         ClusterNode target = otherMaster();
         cluster.reshard("k").to(target, ReshardStep.OPENED);
-        assertThat(follow(node, "INCR k").ok().get("node").asText()).isEqualTo(target.name());
+        assertThat(follow(node, "INCR k").ok().get("node").asString()).isEqualTo(target.name());
         JsonNode script = follow(target, "EVAL \"return redis.call('INCR', KEYS[1])\" 1 k")
                 .ok();
-        assertThat(script.get("text").asText()).isEqualTo("(integer) 2");
+        assertThat(script.get("text").asString()).isEqualTo("(integer) 2");
         assertThat(script.get("redirects"))
-                .extracting(redirect -> redirect.asText().split(" ", 2)[0])
+                .extracting(redirect -> redirect.asString().split(" ", 2)[0])
                 .containsExactly("MOVED", "ASK");
     }
 
@@ -154,13 +154,13 @@ class CommandTest {
     void shouldReturnARedirectWhenItLoopsOrLeavesTheDeployment() throws IOException {
         cluster.when(RequestPattern.command("GET")).answerMoved(node);
         JsonNode loop = follow(node, "GET k").ok();
-        assertThat(loop.get("text").asText()).startsWith("(error) MOVED");
+        assertThat(loop.get("text").asString()).startsWith("(error) MOVED");
         assertThat(loop.get("redirects")).hasSize(CommandRunner.MAX_REDIRECTS);
 
         try (ServerSocketChannel outside = listener()) {
             String redirect = "MOVED 1 127.0.0.1:" + outside.socket().getLocalPort();
             cluster.when(RequestPattern.command("INCR")).answerError(redirect);
-            assertThat(follow(node, "INCR k").ok().get("text").asText()).isEqualTo("(error) " + redirect);
+            assertThat(follow(node, "INCR k").ok().get("text").asString()).isEqualTo("(error) " + redirect);
             assertThat(outside.accept()).isNull();
         }
     }
@@ -180,10 +180,10 @@ class CommandTest {
         assertThat(refusal(api, node.name(), "subscribe c")).contains("streams messages");
         assertThat(refusal(api, node.name(), "DEBUG SLEEP 100")).contains("pause the node");
         node.pause();
-        assertThat(send(api, node.name(), "PING").error(409).get("message").asText())
+        assertThat(send(api, node.name(), "PING").error(409).get("message").asString())
                 .contains("paused");
         node.crash();
-        assertThat(send(api, node.name(), "PING").error(409).get("message").asText())
+        assertThat(send(api, node.name(), "PING").error(409).get("message").asString())
                 .contains("down");
     }
 
@@ -253,7 +253,7 @@ class CommandTest {
                 .start())) {
             assertThat(refusal(own, "node-1", "ECHO SET dir '" + directory + "'"))
                     .contains("CONFIG SET", "files");
-            assertThat(send(own, "node-1", "ECHO GET hz").ok().get("text").asText())
+            assertThat(send(own, "node-1", "ECHO GET hz").ok().get("text").asString())
                     .isEqualTo("1) \"hz\"\n2) \"10\"");
         }
     }
@@ -282,12 +282,12 @@ class CommandTest {
             assertThat(send(own, "node-1", "EVAL \"return redis.call('publish', '__sentinel__:hello', 'x')\" 0")
                             .ok()
                             .get("text")
-                            .asText())
+                            .asString())
                     .contains("ACL failure");
             assertThat(send(own, "sentinel-1", "SENTINEL SET mymaster quorum 2")
                             .ok()
                             .get("text")
-                            .asText())
+                            .asString())
                     .isEqualTo("OK");
         }
     }
@@ -323,7 +323,7 @@ class CommandTest {
                 "GET 'k'x",
                 "GET " + "k".repeat(CommandRoute.MAX_COMMAND_BYTES),
                 String.join(" ", Collections.nCopies(CommandRoute.MAX_ARGS + 1, "k")))) {
-            assertThat(send(api, node.name(), line).error(400).get("field").asText())
+            assertThat(send(api, node.name(), line).error(400).get("field").asString())
                     .isEqualTo("line");
         }
         api.post("/v1/nodes/node-1/commands", "{}").error(400);

@@ -16,12 +16,12 @@ class ModuleCommandTest {
     void shouldSendOnlyThePublicCommandsOfLoadedModules() {
         try (ApiFixture api = new ApiFixture(
                 EmbeddedRedis.builder().modules(RedisModule.SEARCH).start())) {
-            assertThat(send(api, "ft.create i SCHEMA a TAG").ok().path("text").asText())
+            assertThat(send(api, "ft.create i SCHEMA a TAG").ok().path("text").asString())
                     .isEqualTo("OK");
             assertThat(send(api, "CONFIG SET search-timeout 900")
                             .ok()
                             .path("text")
-                            .asText())
+                            .asString())
                     .isEqualTo("OK");
 
             assertThat(send(api, "_FT.CONFIG GET TIMEOUT").text()).contains("command-refused");

@@ -2,13 +2,13 @@ package io.clusterjar.control.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.control.ApiFixture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A continuous writer whose replies need cluster time while the clock is frozen. */
 @Tag("slow")

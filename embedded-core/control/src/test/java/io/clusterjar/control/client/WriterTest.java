@@ -3,7 +3,6 @@ package io.clusterjar.control.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WriterTest {
@@ -56,9 +56,9 @@ class WriterTest {
     void shouldLoseTheWritesOfTheMinoritySideWhenTheBrainSplits() {
         ClusterNode master = cluster.node("node-2");
         JsonNode view = api.put("/v1/clients/a", "{'placeWith':'node-2'}").ok();
-        assertThat(view.at("/nodes/node-2").asText())
+        assertThat(view.at("/nodes/node-2").asString())
                 .isEqualTo(cluster.clientView("a").addressOf(master));
-        String key = write(api, "a", "{'count':1}").get("key").asText();
+        String key = write(api, "a", "{'count':1}").get("key").asString();
         cluster.await().replicated();
         cluster.clock().freeze();
 
@@ -67,12 +67,12 @@ class WriterTest {
         assertThat(counts(write(api, "a", "{'count':7}"))).containsExactly(7, 0, 0);
         JsonNode outside = write(api, "b", "{'count':10000,'key':'" + key + "'}");
         assertThat(counts(outside)).containsExactly(0, 0, 10_000);
-        assertThat(outside.get("lastError").asText()).isEqualTo("node-2 is unreachable");
+        assertThat(outside.get("lastError").asString()).isEqualTo("node-2 is unreachable");
 
         cluster.await().fastForward().masterOf(key).isNot(master);
         cluster.await().fastForward().node(master).isClusterDown();
         cluster.await().fastForward().node(cluster.node("node-5")).isClusterOk();
-        assertThat(write(api, "a", "{'count':1}").get("lastError").asText()).startsWith("CLUSTERDOWN");
+        assertThat(write(api, "a", "{'count':1}").get("lastError").asString()).startsWith("CLUSTERDOWN");
         assertThat(counts(write(api, "b", "{'count':3,'key':'" + key + "'}"))).containsExactly(3, 0, 0);
 
         cut.close();
@@ -107,7 +107,7 @@ class WriterTest {
         cluster.clock().freeze();
         JsonNode frozen = write(api, "a", "{'count':5}");
         assertThat(counts(frozen)).containsExactly(0, 0, 5);
-        assertThat(frozen.get("lastError").asText()).contains("clock is frozen");
+        assertThat(frozen.get("lastError").asString()).contains("clock is frozen");
     }
 
     @Test
@@ -147,10 +147,10 @@ class WriterTest {
         JsonNode misspelled = write(api, "shpo", "{'count':1}");
         assertThat(misspelled.get("created").asBoolean()).isTrue();
         assertThat(misspelled.get("otherClients"))
-                .extracting(JsonNode::asText)
+                .extracting(JsonNode::asString)
                 .contains("shop")
                 .doesNotContain("shpo");
-        assertThat(api.delete("/v1/clients/sohp").error(404).get("message").asText())
+        assertThat(api.delete("/v1/clients/sohp").error(404).get("message").asString())
                 .contains("shop, shpo");
     }
 
@@ -166,7 +166,7 @@ class WriterTest {
             application.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.UTF_8));
             assertThat(application.getInputStream().readNBytes(7)).asString().isEqualTo("+PONG\r\n");
             Fault latency = cluster.network().linksOf(view).latency(Duration.ofMillis(1));
-            assertThat(api.delete("/v1/clients/gone").error(409).get("message").asText())
+            assertThat(api.delete("/v1/clients/gone").error(409).get("message").asString())
                     .contains("heal it first");
             latency.close();
 
@@ -205,7 +205,7 @@ class WriterTest {
         cluster.node("node-1").pause();
         write(api, "a", "{'count':" + (Writer.MAX_KEYS - 1) + "}");
         cluster.node("node-1").resume();
-        String key = write(api, "a", "{'count':2}").get("key").asText();
+        String key = write(api, "a", "{'count':2}").get("key").asString();
         assertThat(cluster.node("node-1").execute("EXISTS", "{" + key + "}:a:10000", "{" + key + "}:a:1"))
                 .isEqualTo(2L);
     }
@@ -224,7 +224,7 @@ class WriterTest {
             assertThat(api.post("/v1/clients/" + bad[0] + "/writes", bad[1])
                             .error(400)
                             .get("field")
-                            .asText())
+                            .asString())
                     .isEqualTo(bad[2]);
         }
         api.put("/v1/clients/a/writer", "{'interval':'9ms'}").error(400);
@@ -275,7 +275,7 @@ class WriterTest {
             assertThat(own.post("/v1/nodes/node-2/commands", "{'line':'GET {tag0}:a:6'}")
                             .ok()
                             .get("text")
-                            .asText())
+                            .asString())
                     .isEqualTo("\"a\"");
         }
     }

@@ -2,7 +2,6 @@ package io.clusterjar.control.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LostWrite;
@@ -24,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Interferes with the demos, and compares their narration and verdict with the nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -89,12 +89,12 @@ class DemoInterferenceTest {
         JsonNode status = play(demo, steps, interference);
 
         Map<String, String> symbols = Map.of("as-scripted", "=", "differed", "~", "failed", "!", "skipped", "-");
-        assertThat(status.get("steps").findValuesAsText("outcome").stream()
+        assertThat(status.get("steps").findValuesAsString("outcome").stream()
                         .map(symbols::get)
                         .collect(Collectors.joining()))
                 .as(status::toPrettyString)
                 .isEqualTo(outcomes);
-        assertThat(status.at("/verdict/text").asText()).contains(verdict);
+        assertThat(status.at("/verdict/text").asString()).contains(verdict);
     }
 
     private JsonNode play(String demo, int steps, Interference interference) {
@@ -121,15 +121,15 @@ class DemoInterferenceTest {
     private static void checkStep(RedisDeployment nodes, JsonNode steps, int index, String run) {
         JsonNode step = steps.get(index);
         String context = run + ": " + step.get("text") + " " + step.get("result");
-        checkFacts(nodes, step.get("result").asText(), context);
+        checkFacts(nodes, step.get("result").asString(), context);
         long narrated = sum(
                         "(\\d+) of \\d+ writes? acknowledged",
-                        steps.findValuesAsText("result").toString())
-                + sum("(\\d+) writes? outside the script", step.get("result").asText());
+                        steps.findValuesAsString("result").toString())
+                + sum("(\\d+) writes? outside the script", step.get("result").asString());
         assertThat(narrated).as(context).isEqualTo(acknowledged(nodes));
-        if (step.get("outcome").asText().equals("as-scripted")) {
+        if (step.get("outcome").asString().equals("as-scripted")) {
             CLAIMS.forEach((phrase, claim) -> {
-                if (step.get("text").asText().contains(phrase)) {
+                if (step.get("text").asString().contains(phrase)) {
                     assertThat(claim.test(nodes)).as(context).isTrue();
                 }
             });
@@ -137,7 +137,7 @@ class DemoInterferenceTest {
     }
 
     private static void checkVerdict(RedisDeployment nodes, JsonNode status, String context) {
-        String text = status.at("/verdict/text").asText();
+        String text = status.at("/verdict/text").asString();
         List<LostWrite> lost = nodes.lostWrites();
         assertThat(find("^(No|\\d+) acknowledged writes? (?:was )?lost, out of (\\d+)", text))
                 .as(context)
@@ -151,7 +151,7 @@ class DemoInterferenceTest {
         }
         checkFacts(nodes, text, context);
         if (status.at("/verdict/asExpected").asBoolean()) {
-            assertThat(status.get("steps").findValuesAsText("outcome"))
+            assertThat(status.get("steps").findValuesAsString("outcome"))
                     .as(context)
                     .containsOnly("as-scripted");
         } else {

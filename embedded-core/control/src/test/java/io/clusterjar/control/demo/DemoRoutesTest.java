@@ -3,7 +3,6 @@ package io.clusterjar.control.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.EmbeddedCluster;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DemoRoutesTest {
@@ -58,10 +58,10 @@ class DemoRoutesTest {
                 .as(status::toPrettyString)
                 .isTrue();
         assertThat(status.get("steps")).allSatisfy(step -> {
-            assertThat(step.get("result").asText()).isNotBlank();
+            assertThat(step.get("result").asString()).isNotBlank();
             assertThat(step.get("actions")).isNotEmpty();
         });
-        return status.at("/verdict/text").asText();
+        return status.at("/verdict/text").asString();
     }
 
     @Test
@@ -172,7 +172,7 @@ class DemoRoutesTest {
         JsonNode verdict = finish().get("verdict");
 
         assertThat(verdict.get("asExpected").asBoolean()).isFalse();
-        assertThat(verdict.get("text").asText())
+        assertThat(verdict.get("text").asString())
                 .startsWith("23 acknowledged writes lost")
                 .contains("differs from the script", "1 action that the demo did not make");
     }
@@ -185,8 +185,8 @@ class DemoRoutesTest {
 
         JsonNode status = next(1);
 
-        assertThat(status.at("/steps/1/result").asText()).startsWith("Failed: ");
-        assertThat(status.at("/verdict/text").asText()).contains("step 2 failed");
+        assertThat(status.at("/steps/1/result").asString()).startsWith("Failed: ");
+        assertThat(status.at("/verdict/text").asString()).contains("step 2 failed");
         assertThat(status.at("/verdict/asExpected").asBoolean()).isFalse();
     }
 
@@ -198,9 +198,9 @@ class DemoRoutesTest {
 
         JsonNode status = next(1);
 
-        assertThat(status.at("/steps/4/result").asText()).contains("has been healed", "node-2");
+        assertThat(status.at("/steps/4/result").asString()).contains("has been healed", "node-2");
         assertThat(status.at("/steps/4/timeMs")).isEqualTo(status.at("/steps/3/timeMs"));
-        assertThat(status.at("/verdict/text").asText()).contains("step 5 failed", "1 action that");
+        assertThat(status.at("/verdict/text").asString()).contains("step 5 failed", "1 action that");
     }
 
     @Test
@@ -212,7 +212,7 @@ class DemoRoutesTest {
 
         JsonNode status = next(1);
 
-        assertThat(status.at("/steps/4/result").asText()).contains("sees-failed did not hold within 120s");
+        assertThat(status.at("/steps/4/result").asString()).contains("sees-failed did not hold within 120s");
         assertThat(status.at("/steps/4/timeMs").asLong()
                         - status.at("/steps/3/timeMs").asLong())
                 .isEqualTo(BoundedWait.LIMIT.toMillis());
@@ -267,8 +267,8 @@ class DemoRoutesTest {
 
         JsonNode error = api.put("/v1/demo", "{'name':'nope'}").error(400);
 
-        assertThat(error.get("message").asText()).contains("nope", "split-brain");
-        assertThat(api.get("/v1/demos").ok().get("running").asText()).isEqualTo("majority");
+        assertThat(error.get("message").asString()).contains("nope", "split-brain");
+        assertThat(api.get("/v1/demos").ok().get("running").asString()).isEqualTo("majority");
     }
 
     private static List<Thread> demoThreads() {

@@ -3,7 +3,6 @@ package io.clusterjar.control.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class ExportTest {
@@ -88,7 +88,7 @@ class ExportTest {
             String key = api.post("/v1/clients/a/writes", "{'count':3}")
                     .ok()
                     .get("key")
-                    .asText();
+                    .asString();
             api.put("/v1/clients/a/writer", "{'interval':'500ms'}").ok();
             api.put("/v1/clients/b/writer", "{'interval':'500ms','key':'" + key + "'}")
                     .ok();
@@ -361,7 +361,7 @@ class ExportTest {
             for (int i = 0; i <= TestSource.MAX_CALLS_AND_ARGUMENTS / 1000; i++) {
                 api.post("/v1/nodes/node-1/commands", command).ok();
             }
-            assertThat(api.get("/v1/actions/junit").error(409).get("message").asText())
+            assertThat(api.get("/v1/actions/junit").error(409).get("message").asString())
                     .contains("too long");
 
             api.delete("/v1/actions").ok();

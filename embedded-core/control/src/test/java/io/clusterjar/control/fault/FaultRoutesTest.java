@@ -3,7 +3,6 @@ package io.clusterjar.control.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FaultRoutesTest {
@@ -53,17 +53,18 @@ class FaultRoutesTest {
                 "{'kind':'partition','a':['" + old.id() + "'],'b':['node-2','node-3','node-4','node-5','node-6']}");
         long id = created.at("/fault/id").asLong();
 
-        assertThat(created.at("/fault/a/0").asText()).isEqualTo("node-1");
-        assertThat(created.at("/action/cli").asText())
+        assertThat(created.at("/fault/a/0").asString()).isEqualTo("node-1");
+        assertThat(created.at("/action/cli").asString())
                 .isEqualTo("clusterjar inject partition node-1 \"node-2,node-3,node-4,node-5,node-6\"");
-        assertThat(created.at("/action/java").asText()).startsWith("Fault fault" + id + " = cluster.network()");
+        assertThat(created.at("/action/java").asString()).startsWith("Fault fault" + id + " = cluster.network()");
         ClusterNode promoted = cluster.await().fastForward().masterOf(KEY).isNot(old);
         assertThat(old.isMaster()).isTrue();
 
-        assertThat(api.delete("/v1/faults/" + id).ok().at("/action/java").asText())
+        assertThat(api.delete("/v1/faults/" + id).ok().at("/action/java").asString())
                 .isEqualTo("fault" + id + ".close();");
         cluster.await().fastForward().node(old).isReplicaOf(promoted);
-        assertThat(api.get("/v1/faults/" + id).error(404).get("field").asText()).isEqualTo("id");
+        assertThat(api.get("/v1/faults/" + id).error(404).get("field").asString())
+                .isEqualTo("id");
     }
 
     @Test
@@ -72,7 +73,7 @@ class FaultRoutesTest {
         JsonNode created =
                 inject("{'kind':'isolate','a':['node-1'],'mode':'hold','oneWay':true,'planes':['replication']}");
 
-        assertThat(created.at("/action/cli").asText())
+        assertThat(created.at("/action/cli").asString())
                 .isEqualTo("clusterjar inject isolate node-1 mode=hold oneWay=true planes=replication");
         try (Jedis jedis = jedis()) {
             jedis.set(KEY, "v");
@@ -110,7 +111,7 @@ class FaultRoutesTest {
         assertThat(api.post("/v1/faults", "{'kind':'crash','node':'node-4'}")
                         .error(409)
                         .get("message")
-                        .asText())
+                        .asString())
                 .isEqualTo("node-4 is already down");
 
         api.delete("/v1/faults/" + crash).ok();
@@ -181,8 +182,8 @@ class FaultRoutesTest {
         Fault fault = cluster.network().isolate(cluster.node("node-2"));
 
         JsonNode listed = api.get("/v1/faults").ok().at("/faults/0");
-        assertThat(listed.get("kind").asText()).isEqualTo("isolate");
-        assertThat(listed.at("/a/0").asText()).isEqualTo("node-2");
+        assertThat(listed.get("kind").asString()).isEqualTo("isolate");
+        assertThat(listed.at("/a/0").asString()).isEqualTo("node-2");
         api.delete("/v1/faults/" + listed.get("id")).ok();
         assertThat(fault.isActive()).isFalse();
     }
@@ -207,8 +208,9 @@ class FaultRoutesTest {
                                     "{'kind':'config','node':'node-4','name':'" + name + "','value':'x'}"),
                             api.post("/v1/faults", "{'text':'" + fault + "'}"),
                             api.post("/v1/chaos", "{'text':'@0s+1s " + fault + "'}")))
-                    .allSatisfy(refusal ->
-                            assertThat(refusal.error(400).get("code").asText()).isEqualTo("command-refused"));
+                    .allSatisfy(
+                            refusal -> assertThat(refusal.error(400).get("code").asString())
+                                    .isEqualTo("command-refused"));
         }
         assertThat(cluster.activeFaults()).isEmpty();
     }
@@ -278,8 +280,8 @@ class FaultRoutesTest {
     private void assertRefused(String body, int status, String field) {
         ApiFixture.Response response = api.post("/v1/faults", body);
         assertThat(response.status()).as(body).isEqualTo(status);
-        assertThat(response.error(status).path("field").asText()).as(body).isEqualTo(field);
-        assertThat(response.error(status).get("message").asText()).contains(field);
+        assertThat(response.error(status).path("field").asString()).as(body).isEqualTo(field);
+        assertThat(response.error(status).get("message").asString()).contains(field);
     }
 
     private JsonNode inject(String body) {

@@ -70,6 +70,8 @@ class JsonBinderTest {
             {'mode':'POWER_LOSS'}           | invalid-value   | mode
             {'names':['a'                   | malformed-json  | names[0]
             {'rate':NaN}                    | malformed-json  | rate
+            {'id':0x1}                      | malformed-json  | id
+            {'names':['a'}                  | malformed-json  | names[0]
             {'text':                        | malformed-json  | text
             {} {}                           | malformed-json  |
             """)
@@ -80,6 +82,11 @@ class JsonBinderTest {
         assertThat(error.code()).isEqualTo(code);
         assertThat(error.field()).isEqualTo(field);
         assertThat(error.getMessage()).doesNotContain("Feature");
+    }
+
+    @Test
+    void shouldSayFieldWhenJacksonSaysProperty() {
+        assertThat(refusal("{text:1}")).hasMessageEndingWith("was expecting double-quote to start field name");
     }
 
     @Test

@@ -206,7 +206,7 @@ class ActionReplayTest {
             String isolation = api.post("/v1/faults", "{'kind':'isolate','a':['node-3']}")
                     .ok()
                     .at("/fault/id")
-                    .asText();
+                    .asString();
             api.session().actions().clear();
             api.delete("/v1/faults/" + isolation).ok();
             Resharding held = cluster.reshard("b").to(cluster.node("node-2"), ReshardStep.OPENED);

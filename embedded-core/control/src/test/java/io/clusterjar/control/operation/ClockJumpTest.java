@@ -2,7 +2,6 @@ package io.clusterjar.control.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.control.ApiFixture;
@@ -10,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Requests that advance a frozen or slow clock as a side effect. */
 @Tag("slow")
@@ -85,11 +85,11 @@ class ClockJumpTest {
     }
 
     private static String description(ApiFixture.Response response) {
-        return response.ok().at("/action/description").asText();
+        return response.ok().at("/action/description").asString();
     }
 
     private static List<String> descriptions(ApiFixture api) {
         JsonNode actions = api.get("/v1/actions").ok();
-        return actions.findValuesAsText("description");
+        return actions.findValuesAsString("description");
     }
 }

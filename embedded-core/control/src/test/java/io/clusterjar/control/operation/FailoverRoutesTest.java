@@ -89,7 +89,7 @@ class FailoverRoutesTest {
             assertThat(api.post("/v1/reshard", "{'to':'node-1','slots':1}")
                             .error(409)
                             .get("code")
-                            .asText())
+                            .asString())
                     .isEqualTo("unsupported");
         }
     }
@@ -119,7 +119,7 @@ class FailoverRoutesTest {
                 .start();
         try (ApiFixture api = new ApiFixture(redis)) {
             redis.clock().freeze();
-            assertThat(api.post("/v1/failover", "").ok().at("/action/java").asText())
+            assertThat(api.post("/v1/failover", "").ok().at("/action/java").asString())
                     .isEqualTo("redis.failover(redis.node(\"node-2\"));");
             assertThat(redis.findMasterOf("")).contains(redis.node("node-2"));
             redis.node("node-1").crash();
@@ -128,10 +128,10 @@ class FailoverRoutesTest {
     }
 
     private static String failover(ApiFixture api, String body) {
-        return api.post("/v1/failover", body).ok().get("master").asText();
+        return api.post("/v1/failover", body).ok().get("master").asString();
     }
 
     private static String refusal(ApiFixture api, String body) {
-        return api.post("/v1/failover", body).error(409).get("message").asText();
+        return api.post("/v1/failover", body).error(409).get("message").asString();
     }
 }

@@ -3,7 +3,6 @@ package io.clusterjar.control.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperationRoutesTest {
@@ -70,7 +70,7 @@ class OperationRoutesTest {
     @Test
     void shouldAddAndRemoveReplicaWhenRequested() {
         String name =
-                api.post("/v1/nodes", "{'replicaOf':'node-2'}").ok().get("node").asText();
+                api.post("/v1/nodes", "{'replicaOf':'node-2'}").ok().get("node").asString();
 
         assertThat(cluster.node(name).isLinkedTo(cluster.node("node-2"))).isTrue();
         api.delete("/v1/nodes/" + name).ok();
@@ -107,7 +107,7 @@ class OperationRoutesTest {
             assertThat(small.post("/v1/upgrade", "{'version':'redis-7.4'}")
                             .ok()
                             .at("/action/java")
-                            .asText())
+                            .asString())
                     .isEqualTo("cluster.rollingUpgrade(ServerVersion.REDIS_7_4);");
             assertThat(deployment.nodes()).extracting(ClusterNode::version).containsOnly(ServerVersion.REDIS_7_4);
             assertThat(deployment.node(1).execute("GET", KEY)).isEqualTo("v");
@@ -127,7 +127,7 @@ class OperationRoutesTest {
         cluster.node("node-3").crash();
         cluster.await().fastForward().node(cluster.node("node-1")).isClusterDown();
 
-        assertThat(api.delete("/v1/faults").ok().at("/action/java").asText())
+        assertThat(api.delete("/v1/faults").ok().at("/action/java").asString())
                 .isEqualTo("cluster.healAllKeepingClock();");
 
         assertThat(api.get("/v1/faults").ok().get("faults")).isEmpty();
@@ -162,7 +162,7 @@ class OperationRoutesTest {
         assertThat(api.put("/v1/clock", "{'frozen':false}")
                         .ok()
                         .at("/action/cli")
-                        .asText())
+                        .asString())
                 .isEqualTo("clusterjar clock unfreeze");
         assertThat(cluster.clock().isFrozen()).isFalse();
         assertThat(api.get("/v1/clock").ok().get("speed").asDouble()).isEqualTo(10);
@@ -210,7 +210,7 @@ class OperationRoutesTest {
         JsonNode result = api.post("/v1/await", "{'condition':'master-changed','node':'" + subReplica.name() + "'}")
                 .ok();
 
-        assertThat(result.get("master").asText()).isEqualTo("node-2");
+        assertThat(result.get("master").asString()).isEqualTo("node-2");
     }
 
     @Test
@@ -223,9 +223,9 @@ class OperationRoutesTest {
                 .ok();
 
         assertThat(replica.isMaster()).isTrue();
-        assertThat(result.get("master").asText()).isEqualTo(replica.name());
+        assertThat(result.get("master").asString()).isEqualTo(replica.name());
         assertThat(result.get("waitedMs").asLong()).isGreaterThan(10_000);
-        assertThat(result.at("/action/cli").asText())
+        assertThat(result.at("/action/cli").asString())
                 .isEqualTo("clusterjar await master-changed node-1 --key b --fast-forward");
     }
 
@@ -236,8 +236,8 @@ class OperationRoutesTest {
         JsonNode error = api.post("/v1/await", "{'condition':'down','node':'node-1','timeout':'1ms'}")
                 .error(409);
 
-        assertThat(error.get("code").asText()).isEqualTo("timeout");
-        assertThat(error.get("message").asText())
+        assertThat(error.get("code").asString()).isEqualTo("timeout");
+        assertThat(error.get("message").asString())
                 .startsWith("The clock is frozen")
                 .contains("node-1 to be down");
     }
@@ -283,12 +283,12 @@ class OperationRoutesTest {
         assertThat(api.post(path + "/advance", "{'step':'opened'}")
                         .error(400)
                         .get("field")
-                        .asText())
+                        .asString())
                 .isEqualTo("step");
         assertThat(api.post(path + "/advance", "{'step':'all-moved'}")
                         .ok()
                         .at("/fault/step")
-                        .asText())
+                        .asString())
                 .isEqualTo("all-moved");
         assertThat(source.keyCount()).isZero();
         api.delete(path).ok();
@@ -300,7 +300,7 @@ class OperationRoutesTest {
         JsonNode moved = api.post("/v1/reshard", "{'ranges':[[0,8],[20,20]],'to':'node-3'}")
                 .ok();
 
-        assertThat(moved.at("/action/cli").asText()).isEqualTo("clusterjar reshard --to node-3 --range \"0-8,20\"");
+        assertThat(moved.at("/action/cli").asString()).isEqualTo("clusterjar reshard --to node-3 --range \"0-8,20\"");
         assertThat(cluster.node("node-3").slots()).contains(new SlotRange(0, 8), new SlotRange(20, 20));
         api.post("/v1/rebalance", "").ok();
         assertThat(cluster.masters())
@@ -327,14 +327,14 @@ class OperationRoutesTest {
         assertThat(page.get("entries"))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.get("arguments")).hasToString("[\"SET\",\"b\",\"2\"]"));
-        assertThat(api.get("/v1/journal?limit=10001").error(400).get("field").asText())
+        assertThat(api.get("/v1/journal?limit=10001").error(400).get("field").asString())
                 .isEqualTo("limit");
-        assertThat(api.get("/v1/journal?commands=GTE").error(400).get("field").asText())
+        assertThat(api.get("/v1/journal?commands=GTE").error(400).get("field").asString())
                 .isEqualTo("commands");
         assertThat(api.get("/v1/journal?select=calls&access=reads")
                         .ok()
                         .at("/entries/0/command")
-                        .asText())
+                        .asString())
                 .isEqualTo("STRLEN");
         api.delete("/v1/journal").error(409);
 
@@ -380,8 +380,8 @@ class OperationRoutesTest {
         POST /v1/rebalance weights {'weights':{'node-1':-1}}
         """.lines().map(line -> line.split(" ", 4)).forEach(row -> {
             JsonNode error = api.send(row[0], row[1], row[3].replace('\'', '"')).error(400);
-            assertThat(error.path("field").asText()).as(row[3]).isEqualTo(row[2]);
-            assertThat(error.get("message").asText()).contains(row[2]);
+            assertThat(error.path("field").asString()).as(row[3]).isEqualTo(row[2]);
+            assertThat(error.get("message").asString()).contains(row[2]);
         });
 
         assertThat(cluster.faults()).isEmpty();

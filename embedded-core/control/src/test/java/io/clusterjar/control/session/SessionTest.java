@@ -63,7 +63,7 @@ class SessionTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 EmbeddedRedis demo = EmbeddedRedis.builder().start()) {
             Session session = new Session(redis);
-            session.state(Hooks.class, unused -> new Hooks(calls));
+            session.state(Hooks.class, _ -> new Hooks(calls));
             session.demo().replace(new Session(demo));
             session.actions().add(new Note("", Code.of("")));
 

@@ -2,7 +2,6 @@ package io.clusterjar.control.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
@@ -58,7 +58,7 @@ class ClusterStateRoutesTest {
 
     static JsonNode named(JsonNode array, String name) {
         return list(array).stream()
-                .filter(item -> item.get("name").asText().equals(name))
+                .filter(item -> item.get("name").asString().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -84,16 +84,16 @@ class ClusterStateRoutesTest {
 
         JsonNode topology = api.get("/v1/topology").ok();
 
-        assertThat(topology.get("kind").asText()).isEqualTo("cluster");
-        assertThat(topology.get("version").asText())
+        assertThat(topology.get("kind").asString()).isEqualTo("cluster");
+        assertThat(topology.get("version").asString())
                 .isEqualTo(cluster.node(0).version().id());
         assertThat(topology.get("clusterOk").asBoolean()).isTrue();
         JsonNode master = named(topology.get("nodes"), "node-1");
-        assertThat(master.get("id").asText()).isEqualTo(cluster.node(0).id());
-        assertThat(master.get("role").asText()).isEqualTo("master");
+        assertThat(master.get("id").asString()).isEqualTo(cluster.node(0).id());
+        assertThat(master.get("role").asString()).isEqualTo("master");
         assertThat(master.get("slots")).hasToString("[[0,5460]]");
         JsonNode replica = named(topology.get("nodes"), cluster.replicaOf(KEY).name());
-        assertThat(replica.get("master").asText()).isEqualTo("node-1");
+        assertThat(replica.get("master").asString()).isEqualTo("node-1");
         assertThat(replica.get("linkUp").asBoolean()).isTrue();
         assertThat(replica.get("keys").asLong()).isEqualTo(1);
         assertThat(replica.get("shard").asInt()).isZero();
@@ -114,12 +114,12 @@ class ClusterStateRoutesTest {
 
         JsonNode state = state();
 
-        assertThat(named(state.get("nodes"), "node-1").get("state").asText()).isEqualTo("down");
+        assertThat(named(state.get("nodes"), "node-1").get("state").asString()).isEqualTo("down");
         assertThat(named(state.get("nodes"), "node-1").get("role").isNull()).isTrue();
         assertThat(named(state.get("nodes"), "node-2").get("seesFailed")).hasToString("[\"node-1\"]");
-        assertThat(named(state.get("nodes"), "node-3").get("state").asText()).isEqualTo("paused");
-        assertThat(named(state.get("nodes"), "node-3").get("role").asText()).isEqualTo("master");
-        assertThat(state.get("faults").findValuesAsText("kind")).containsExactly("crash", "pause");
+        assertThat(named(state.get("nodes"), "node-3").get("state").asString()).isEqualTo("paused");
+        assertThat(named(state.get("nodes"), "node-3").get("role").asString()).isEqualTo("master");
+        assertThat(state.get("faults").findValuesAsString("kind")).containsExactly("crash", "pause");
         assertThat(shards()).isEqualTo(before);
         cluster.healAll();
         cluster.await().fastForward().converged();
@@ -155,19 +155,19 @@ class ClusterStateRoutesTest {
         assertThat(state.get("lostWrites").asInt()).isEqualTo(2);
         assertThat(list(state.get("nodes")))
                 .filteredOn(node -> node.get("shard").asInt() == 0)
-                .extracting(node -> node.get("role").asText())
+                .extracting(node -> node.get("role").asString())
                 .containsExactly("master", "master");
         assertThat(list(state.get("links")))
-                .anyMatch(link -> link.get("from").asText().equals("minority")
+                .anyMatch(link -> link.get("from").asString().equals("minority")
                         && link.get("messages").asLong() > 0)
-                .anyMatch(link -> link.get("plane").asText().equals("bus")
+                .anyMatch(link -> link.get("plane").asString().equals("bus")
                         && link.get("blocked").asLong() > 0);
         JsonNode lost = api.get("/v1/lost-writes?limit=1").ok();
         assertThat(lost.get("count").asInt()).isEqualTo(2);
-        assertThat(lost.get("writes").findValuesAsText("request")).containsExactly("SET b <i>");
-        assertThat(lost.at("/writes/0/cause").asText()).isEqualTo("failover");
+        assertThat(lost.get("writes").findValuesAsString("request")).containsExactly("SET b <i>");
+        assertThat(lost.at("/writes/0/cause").asString()).isEqualTo("failover");
         assertThat(lost.at("/writes/0/permitted").asBoolean()).isTrue();
-        assertThat(lost.at("/writes/0/explanation").asText()).endsWith("took over before it had received the write");
+        assertThat(lost.at("/writes/0/explanation").asString()).endsWith("took over before it had received the write");
 
         api.session().reset();
         state = state();
@@ -188,7 +188,7 @@ class ClusterStateRoutesTest {
             assertThat(named(nodes, added.name()).get("shard").asInt()).isEqualTo(3);
             assertThat(named(nodes, "node-1").get("migrating"))
                     .hasToString("[{\"slot\":3300,\"to\":\"" + added.name() + "\"}]");
-            assertThat(state().at("/faults/0/description").asText()).isEqualTo(migration.description());
+            assertThat(state().at("/faults/0/description").asString()).isEqualTo(migration.description());
         }
         cluster.removeNode(added);
 
@@ -235,6 +235,6 @@ class ClusterStateRoutesTest {
         "keys/owner, key"
     })
     void shouldNameFieldWhenParameterIsInvalid(String path, String field) {
-        assertThat(api.get("/v1/" + path).error(400).get("field").asText()).isEqualTo(field);
+        assertThat(api.get("/v1/" + path).error(400).get("field").asString()).isEqualTo(field);
     }
 }

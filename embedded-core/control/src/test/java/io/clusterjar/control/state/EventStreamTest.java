@@ -2,8 +2,6 @@ package io.clusterjar.control.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Timeline;
 import io.clusterjar.control.ApiFixture;
@@ -14,7 +12,6 @@ import io.clusterjar.control.http.Route;
 import io.clusterjar.control.http.Router;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -29,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(120)
 class EventStreamTest {
@@ -48,11 +47,7 @@ class EventStreamTest {
     }
 
     private static JsonNode parse(String json) {
-        try {
-            return new ObjectMapper().readTree(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonMapper.shared().readTree(json);
     }
 
     private Stream<String> follow() {
@@ -66,19 +61,19 @@ class EventStreamTest {
         try (Stream<String> lines = follow()) {
             Iterator<JsonNode> events = events(lines).iterator();
             timeline.note("two\n\ndata: lines");
-            assertThat(events.next().get("text").asText()).isEqualTo("two\n\ndata: lines");
+            assertThat(events.next().get("text").asString()).isEqualTo("two\n\ndata: lines");
 
             redis.node(0).pause();
-            assertThat(events.next().get("lane").asText()).isEqualTo("node-1");
+            assertThat(events.next().get("lane").asString()).isEqualTo("node-1");
             redis.network().isolate(redis.node(0));
-            assertThat(events.next().get("text").asText()).isEqualTo("fault 2 begins: isolate node-1");
+            assertThat(events.next().get("text").asString()).isEqualTo("fault 2 begins: isolate node-1");
             assertThat(api.get("/v1/timeline?format=text").text()).contains("fault 2 begins: isolate node-1\n");
             assertThat(api.get("/v1/timeline").text()).contains("\"faultId\":2");
 
             redis.reset();
             JsonNode event = events.next();
-            while (!event.get("text").asText().equals("reset")) {
-                assertThat(event.get("kind").asText()).isNotEqualTo("gap");
+            while (!event.get("text").asString().equals("reset")) {
+                assertThat(event.get("kind").asString()).isNotEqualTo("gap");
                 event = events.next();
             }
         }
@@ -96,12 +91,12 @@ class EventStreamTest {
 
         assertThat(text).startsWith("id: " + (cursor + 1) + "\n");
         assertThat(events(text.lines()))
-                .extracting(event -> event.at("/fields/note").asText())
+                .extracting(event -> event.at("/fields/note").asString())
                 .containsExactly("second");
         assertThat(ApiFixture.send(api.request("/v1/events").header("Last-Event-ID", "x"))
                         .error(400)
                         .get("field")
-                        .asText())
+                        .asString())
                 .isEqualTo("Last-Event-ID");
     }
 
@@ -116,7 +111,7 @@ class EventStreamTest {
         String text = api.get("/v1/events?follow=false&cursor=" + cursor).text();
 
         JsonNode gap = events(text.lines()).findFirst().orElseThrow();
-        assertThat(gap.get("kind").asText()).isEqualTo("gap");
+        assertThat(gap.get("kind").asString()).isEqualTo("gap");
         assertThat(gap.at("/fields/missed").asLong()
                         + text.lines().filter(line -> line.contains("\"note\"")).count())
                 .isEqualTo(notes);
@@ -129,7 +124,7 @@ class EventStreamTest {
             redis.close();
 
             assertThat(events(lines))
-                    .extracting(event -> event.get("text").asText())
+                    .extracting(event -> event.get("text").asString())
                     .contains("last");
         }
     }

@@ -4,7 +4,6 @@ import static io.clusterjar.control.state.ClusterStateRoutesTest.list;
 import static io.clusterjar.control.state.ClusterStateRoutesTest.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -16,6 +15,7 @@ import io.clusterjar.control.ApiFixture;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class OtherDeploymentsStateTest {
     @Test
@@ -29,7 +29,7 @@ class OtherDeploymentsStateTest {
             ClusterNode master = redis.masterNamed("b");
             String replica = redis.replicasOf(master).get(0).name();
             JsonNode before = api.get("/v1/state").ok();
-            assertThat(before.get("kind").asText()).isEqualTo("sentinel");
+            assertThat(before.get("kind").asString()).isEqualTo("sentinel");
             assertThat(before.get("masterNames")).hasToString("[\"a\",\"b\"]");
             assertThat(named(before.get("nodes"), replica).get("shard").asInt()).isEqualTo(1);
 
@@ -40,16 +40,16 @@ class OtherDeploymentsStateTest {
             // A sentinel that switches to the new master suspects the old one again only after down-after.
             redis.await().fastForward().untilAsserted(() -> {
                 JsonNode nodes = api.get("/v1/state").ok().get("nodes");
-                assertThat(named(nodes, replica).get("role").asText()).isEqualTo("master");
+                assertThat(named(nodes, replica).get("role").asString()).isEqualTo("master");
                 assertThat(named(nodes, replica).get("shard").asInt()).isEqualTo(1);
                 assertThat(named(nodes, "sentinel-1").get("suspects")).hasToString("[\"" + master.name() + "\"]");
-                assertThat(named(nodes, "sentinel-1").at("/monitored/a").asText())
+                assertThat(named(nodes, "sentinel-1").at("/monitored/a").asString())
                         .isEqualTo("node-1");
-                assertThat(named(nodes, "sentinel-3").get("state").asText()).isEqualTo("down");
+                assertThat(named(nodes, "sentinel-3").get("state").asString()).isEqualTo("down");
             });
-            assertThat(api.get("/v1/keys/owner?key=b").ok().get("master").asText())
+            assertThat(api.get("/v1/keys/owner?key=b").ok().get("master").asString())
                     .isEqualTo(replica);
-            assertThat(api.get("/v1/keys/owner?key=c").error(400).get("field").asText())
+            assertThat(api.get("/v1/keys/owner?key=c").error(400).get("field").asString())
                     .isEqualTo("key");
         }
     }
@@ -77,7 +77,7 @@ class OtherDeploymentsStateTest {
 
             JsonNode sentinel = named(api.get("/v1/state").ok().get("nodes"), "sentinel-1");
 
-            assertThat(sentinel.at("/monitored/mymaster").asText()).isIn("node-2", "node-3");
+            assertThat(sentinel.at("/monitored/mymaster").asString()).isIn("node-2", "node-3");
             assertThat(sentinel.get("seesFailed")).hasToString("[\"node-1\"]");
         }
     }
@@ -88,12 +88,12 @@ class OtherDeploymentsStateTest {
         try (ApiFixture api = new ApiFixture(redis)) {
             try (ProxyNode proxy = redis.proxy(Twemproxy.defaults())) {
                 JsonNode state = api.get("/v1/state").ok();
-                assertThat(state.get("kind").asText()).isEqualTo("standalone");
+                assertThat(state.get("kind").asString()).isEqualTo("standalone");
                 assertThat(state.get("recording").asBoolean()).isFalse();
-                assertThat(named(state.get("nodes"), proxy.name()).get("type").asText())
+                assertThat(named(state.get("nodes"), proxy.name()).get("type").asString())
                         .isEqualTo("proxy");
             }
-            assertThat(api.get("/v1/state").ok().get("nodes").findValuesAsText("shard"))
+            assertThat(api.get("/v1/state").ok().get("nodes").findValuesAsString("shard"))
                     .containsExactly("0", "1");
             assertThat(api.get("/v1/keys/owner?key=k").error(409).toString()).contains("ambiguous");
             String wait = "{'condition':'master-changed','node':'node-2'}";
@@ -131,7 +131,7 @@ class OtherDeploymentsStateTest {
             cluster.clock().advance(Duration.ofSeconds(3));
             JsonNode small = api.get("/v1/state").ok();
             assertThat(small.get("busLinksAggregated").asBoolean()).isFalse();
-            assertThat(small.get("links").findValuesAsText("to")).isNotEmpty().doesNotContain("*");
+            assertThat(small.get("links").findValuesAsString("to")).isNotEmpty().doesNotContain("*");
 
             cluster.addMaster();
             cluster.clock().advance(Duration.ofSeconds(3)); // every node sends a ping
@@ -139,9 +139,9 @@ class OtherDeploymentsStateTest {
             JsonNode large = api.get("/v1/state").ok();
             assertThat(large.get("busLinksAggregated").asBoolean()).isTrue();
             assertThat(list(large.get("links")))
-                    .filteredOn(link -> link.get("plane").asText().equals("bus"))
+                    .filteredOn(link -> link.get("plane").asString().equals("bus"))
                     .hasSize(cluster.nodes().size())
-                    .allMatch(link -> link.get("to").asText().equals("*"));
+                    .allMatch(link -> link.get("to").asString().equals("*"));
         }
     }
 }
