@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TimelineCursorTest {
@@ -21,6 +22,7 @@ class TimelineCursorTest {
         cluster.close();
     }
 
+    @Tag("slow")
     @Test
     void shouldReturnEveryEventOnceWhenReadInSmallBatches() {
         ClusterNode master = cluster.masterOf("k");

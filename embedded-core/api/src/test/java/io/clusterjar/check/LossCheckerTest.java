@@ -10,6 +10,7 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -161,6 +162,7 @@ class LossCheckerTest {
     }
 
     /** With a slow clock, a replaced master detects its isolation later. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class SystemPropertiesTest {
                 "-Dclusterjar.redis-server=no-such-program");
     }
 
+    @Tag("slow")
     @Test
     void shouldApplyEverySettingWhenItIsAnEnvironmentVariable() throws Exception {
         assertApplied(Map.of(

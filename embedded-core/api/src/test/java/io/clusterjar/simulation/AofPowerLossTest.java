@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class AofPowerLossTest {
-    private static final int SEEDS = Integer.getInteger("clusterjar.test.seeds", Tier.select(30, 300));
+    private static final int SEEDS = Integer.getInteger("clusterjar.test.seeds", Tier.select(30, 100, 300));
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final List<String> POLICIES = List.of("always", "everysec", "no");
     private static final int CRASHES_PER_SEED = 4;

@@ -14,6 +14,7 @@ import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -66,6 +67,7 @@ class ShrinkerTest {
                         + shrunk.after().replayLine());
     }
 
+    @Tag("slow")
     @Test
     void shouldReplayAShrunkFailureInTheOriginalSimulation() {
         Simulation simulation = Simulation.of(nodes(3, 1))

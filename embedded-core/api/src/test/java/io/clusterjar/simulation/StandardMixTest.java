@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks all invariants under the standard fault mix. {@code -Dclusterjar.test.seeds=10000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class StandardMixTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.select(2, 6));
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.select(2, 3, 6));
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int THREADS = 2;
 
@@ -154,6 +154,7 @@ class StandardMixTest {
                 .assertPassed();
     }
 
+    @Tag("slow")
     @Test
     void shouldHoldEveryInvariantWithFifteenNodes() {
         simulation(EmbeddedCluster.builder().masters(5).replicas(2))

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class CertificatesCommandTest {
         assertThat(output).doesNotExist();
     }
 
+    @Tag("slow")
     @Test
     void shouldLetJedisConnectWithTheStoreOfAClient() {
         run("10.0.0.1", "--client=admin", "--days=60").succeeds();

@@ -198,6 +198,7 @@ class EdgeCommandTest {
         assertThat(Invocation.start(home, line.split(" ")).fails(2)).contains(message);
     }
 
+    @Tag("slow")
     @Test
     void shouldFailWhenTheDirectoryOrThePortIsInUse() throws Exception {
         try (Invocation first = edge("data", Map.of())) {

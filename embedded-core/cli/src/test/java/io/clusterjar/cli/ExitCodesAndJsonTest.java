@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -112,6 +113,7 @@ class ExitCodesAndJsonTest {
         current.assertMatches(OUTPUT);
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepTheExitCodesAndJsonFieldsOfEdgeCommands() throws Exception {
         int port = FreePorts.consecutive(2);

@@ -20,6 +20,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jctools.queues.MessagePassingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class ModulePathTest {
             CloseHelper.class,
             MessagePassingQueue.class);
 
+    @Tag("slow")
     @Test
     void shouldServeWhenStartedOnTheModulePath(@TempDir Path directory) throws Exception {
         int port = FreePorts.next();
@@ -87,6 +89,7 @@ class ModulePathTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --modules json             | add the dependency io.clusterjar:clusterjar-json

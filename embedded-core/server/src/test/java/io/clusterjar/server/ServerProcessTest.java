@@ -71,6 +71,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldLogErrorAndKeepRunningWhenSaveOnSigtermFails() throws Exception {
@@ -92,6 +93,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldWriteLogAndConfigAndExitOnDebugSegfault() throws Exception {
         int port = port();
@@ -162,6 +164,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldPersistClusterConfigOutsideDataDirectory() throws Exception {
         Path nodes = Files.createDirectory(directory.resolve("etc")).resolve("nodes.conf");
@@ -189,6 +192,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLoadAclFileFromAnotherDirectory() throws Exception {
         int port = port();
@@ -217,6 +221,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRejectRenameOfUnknownCommand() throws Exception {
         write("port " + port(), "rename-command CONFIG \"\"", "rename-command nosuch x");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ class SharedSettingsTest {
                 .containsExactly("cluster-announce-port=7777", "dbfilename=dump.rdb");
     }
 
+    @Tag("slow")
     @Test
     void shouldNotWarnWhenHostsAndFilesDiffer() throws Exception {
         assertThat(warnings(
@@ -32,6 +34,7 @@ class SharedSettingsTest {
                 .isEmpty();
     }
 
+    @Tag("slow")
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
     void shouldWarnWhenTwoPathsLeadToOneDirectory() throws Exception {
@@ -41,6 +44,7 @@ class SharedSettingsTest {
                 .containsExactly("dbfilename=dump.rdb", "appendfilename=appendonly.aof", "unixsocket=s");
     }
 
+    @Tag("slow")
     @Test
     void shouldWarnWhenSentinelsShareAPortOrAnId() throws Exception {
         String id = "a".repeat(40);

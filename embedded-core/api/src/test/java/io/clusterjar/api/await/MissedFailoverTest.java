@@ -10,6 +10,7 @@ import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.frameworks.DataCleanup;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica that misses a Sentinel failover follows the old master until {@code failover-timeout} has passed. */
@@ -43,6 +44,7 @@ class MissedFailoverTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNameTheCauseAndTheRemedyWhenAWaitTimesOut() {
         try (EmbeddedSentinel redis = builder().startStepped(1)) {

@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -43,7 +44,7 @@ class WritesAfterConvergenceTest {
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 0);
-        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", Tier.select(15, 100)));
+        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", Tier.select(8, 40, 100)));
     }
 
     @ParameterizedTest
@@ -251,6 +252,7 @@ class WritesAfterConvergenceTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNotConvergeWhenAScriptBlocksTheMaster() throws IOException {
         try (RedisDeployment redis = idle(1).config("busy-reply-threshold", "600000")

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a replica on a healthy link has every write that was acknowledged before a read was sent. */
 @SuppressWarnings("try") // the faults are only closed
 class ReplicaReadsTest {
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", Tier.select(20, 100));
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", Tier.select(10, 50, 100));
     private static final String KEY = "k";
 
     private static RespClient connect(ClusterNode node) throws IOException {

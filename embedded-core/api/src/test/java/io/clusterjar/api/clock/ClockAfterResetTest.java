@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,6 +162,7 @@ class ClockAfterResetTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldFailOverAsUsualWhenDecadesWereReset() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).start();

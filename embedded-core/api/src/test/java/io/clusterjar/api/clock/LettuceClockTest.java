@@ -145,6 +145,7 @@ class LettuceClockTest {
     }
 
     /** Without command timeouts, only the node's sockets show that the client is active. */
+    @Tag("slow")
     @Test
     void shouldFinishAChainOfRequestsBeforeTheAdvanceEnds() {
         client.setOptions(
@@ -177,6 +178,7 @@ class LettuceClockTest {
         assertThat(connection.isOpen()).isTrue();
     }
 
+    @Tag("slow")
     @Test
     void shouldFollowTheSpeedOfTheClock() {
         connection.setTimeout(Duration.ofMinutes(10));

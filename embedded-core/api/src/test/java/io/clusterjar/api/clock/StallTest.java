@@ -58,6 +58,7 @@ class StallTest {
                 .toList();
     }
 
+    @Tag("slow")
     @Test
     void shouldExpireKeysButNotTiltWhenTheLoopsStall() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().eventLoops(2).start()) {

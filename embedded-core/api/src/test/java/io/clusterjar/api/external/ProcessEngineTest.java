@@ -29,6 +29,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code PROCESS} engine, which applies the same test API to redis-server processes. */
@@ -64,6 +65,7 @@ class ProcessEngineTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepWhatWasReplicatedWhenAMasterDies() throws IOException {
         ClusterNode master = cluster.masterOf("cart:42");
@@ -83,6 +85,7 @@ class ProcessEngineTest {
         assertThat(master.master()).contains(next);
     }
 
+    @Tag("slow")
     @Test
     void shouldLoseWritesToAnIsolatedMaster() throws IOException {
         ClusterNode old = cluster.masterOf("cart:42");
@@ -101,6 +104,7 @@ class ProcessEngineTest {
         return cluster.nodes().stream().filter(other -> other != node).toList();
     }
 
+    @Tag("slow")
     @Test
     void shouldOnlySuspectWhenOneLinkIsCut() {
         ClusterNode a = cluster.node(0);
@@ -114,6 +118,7 @@ class ProcessEngineTest {
         cluster.await().converged();
     }
 
+    @Tag("slow")
     @Test
     void shouldMarkAPausedNodeAsFailedUntilItResumes() {
         ClusterNode replica = cluster.node(3);
@@ -123,6 +128,7 @@ class ProcessEngineTest {
         cluster.await().converged();
     }
 
+    @Tag("slow")
     @Test
     void shouldRejectEmbeddedOnlyOperations() {
         assertThatThrownBy(() -> cluster.clock().freeze())
@@ -135,6 +141,7 @@ class ProcessEngineTest {
                 .hasMessageContaining("crash(POWER_LOSS)");
     }
 
+    @Tag("slow")
     @Test
     void shouldReportServerOutputWhenTheStartFails() {
         assertThatThrownBy(() -> EmbeddedRedis.builder()
@@ -214,6 +221,7 @@ class ProcessEngineTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNotRetryWhenACommandCausesADisconnect() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
@@ -264,6 +272,7 @@ class ProcessEngineTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveNoProcessBehindAJvmThatIsKilled() throws IOException {
         Process jvm = OtherJvm.start(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -38,6 +39,7 @@ import redis.clients.jedis.exceptions.JedisException;
 class ConcurrentRequestFaultsTest {
     private static final String KEY = "cart:42";
 
+    @Tag("slow")
     @Test
     void shouldCrashAndPartitionUnderLoadOnSeveralLoops() throws InterruptedException {
         AtomicBoolean stopped = new AtomicBoolean();

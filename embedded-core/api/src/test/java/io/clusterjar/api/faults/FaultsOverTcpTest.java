@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -115,6 +116,7 @@ class FaultsOverTcpTest {
         assertThat(client.get("key")).isEqualTo("safe");
     }
 
+    @Tag("slow")
     @Test
     void shouldFailOverWhenAMasterCanReceiveButNotSend() {
         client.set("key", "before");
@@ -227,6 +229,7 @@ class FaultsOverTcpTest {
         return cluster.nodes().stream().map(ClusterNode::address).toList();
     }
 
+    @Tag("slow")
     @Test
     void shouldStepDownWhenItWasPausedForLongerThanTheNodeTimeout() {
         client.set("key", "before");

@@ -7,7 +7,6 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.testing.Jdks;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
-import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in a new JVM that TLS is loaded only on demand and needs no JVM flags. */
+@Tag("slow")
 class ColdStartTest {
     /** Starts a cluster, pings it over TCP and exits. */
     static final class Program {
@@ -55,7 +55,6 @@ class ColdStartTest {
                 .toList();
     }
 
-    @Tag("slow")
     @Test
     void shouldLoadTlsClassesOnlyOnDemand() throws IOException {
         assertThat(loadedForTls()).isEmpty();
@@ -64,7 +63,7 @@ class ColdStartTest {
 
     @Test
     void shouldMakeCertificatesOnEveryJdkWithoutAFlagOrAWarning() throws IOException {
-        for (Path home : Tier.select(Jdks.all().subList(0, 1), Jdks.all())) {
+        for (Path home : Jdks.all()) {
             assertThat(run(home, List.of(), "tls")).as("%s", home).isEqualTo("+PONG" + System.lineSeparator());
         }
     }

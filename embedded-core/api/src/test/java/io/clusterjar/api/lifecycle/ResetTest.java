@@ -24,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResetTest {
@@ -128,6 +129,7 @@ class ResetTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldDiscardDelayedRequestWhenResetFollowsInTheSameMillisecond() throws IOException {
         try (var redis = EmbeddedRedis.builder().start()) {

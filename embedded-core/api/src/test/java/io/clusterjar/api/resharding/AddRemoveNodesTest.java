@@ -229,6 +229,7 @@ class AddRemoveNodesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldHaveTheSameNodesWhenItsDirectoryIsOpenedAgain(@TempDir Path directory) {
         EmbeddedClusterBuilder builder =

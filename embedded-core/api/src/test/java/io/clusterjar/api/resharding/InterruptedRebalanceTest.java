@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests failures in the middle of a window of slots that {@code rebalance()} migrates at once. */
@@ -114,6 +115,7 @@ class InterruptedRebalanceTest {
         assertRepeatedCallCompletes();
     }
 
+    @Tag("slow")
     @Test
     void shouldLoseNoKeyWhenTheTargetIsFailedOver() {
         cluster.reshard(new SlotRange(16383, 16383)).to(target); // a master without slots is not failed over
@@ -128,6 +130,7 @@ class InterruptedRebalanceTest {
         assertRepeatedCallCompletes();
     }
 
+    @Tag("slow")
     @Test
     void shouldStartNoQueuedMigrateWhenTheTargetIsPaused() {
         fill(2);

@@ -13,6 +13,7 @@ import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.WritesBesideNodes;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ class OperatorEpochBumpTest {
      * Node-2 receives the slot before it learns that it was replaced. It bumps its epoch and thereby regains all its
      * slots.
      */
+    @Tag("slow")
     @Test
     void shouldExcuseLostWritesWhenAReplacedMasterGetsASlot() {
         Simulation simulation = simulation(EmbeddedCluster.builder(), """

@@ -65,6 +65,7 @@ class PipelinedRebalanceTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveOneSlotOpenAndResumeWhenTheTargetRejectsKeys() {
         try (EmbeddedCluster cluster = startFilled()) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -223,6 +224,7 @@ class ReshardStepsTest {
         assertSoleOwner(source);
     }
 
+    @Tag("slow")
     @Test
     void shouldReturnKeysWhenTheTargetIsRemoved() {
         try (Resharding held = cluster.reshard(A).to(target, ReshardStep.HALF_MOVED)) {

@@ -75,6 +75,7 @@ class TlsTest {
 
     // ---- Normal operation
 
+    @Tag("slow")
     @Test
     void shouldTransferValuesThatSpanManyRecords() throws IOException {
         String large = "x".repeat(3_000_000);

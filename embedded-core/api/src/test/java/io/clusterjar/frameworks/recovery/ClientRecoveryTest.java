@@ -75,6 +75,7 @@ class ClientRecoveryTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldDeliverTheFirstMessageToEveryNodeAfterAPowerLoss(boolean resets) {

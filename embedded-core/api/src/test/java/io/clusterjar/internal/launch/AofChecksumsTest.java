@@ -85,6 +85,7 @@ class AofChecksumsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldCutAZeroedTailAtEveryPointWithAndWithoutChecksums() {
         try (ProtectedNode old = withoutChecksums()) {
@@ -156,6 +157,7 @@ class AofChecksumsTest {
         assertKeysSurviveAnotherRestart(1);
     }
 
+    @Tag("slow")
     @Test
     void shouldCheckTheFilesOfARewrite() {
         write(edge);

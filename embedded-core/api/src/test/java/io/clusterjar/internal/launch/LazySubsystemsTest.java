@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the first failover test of a JVM does not pay for the subsystems that it does not use. */
@@ -36,6 +37,7 @@ class LazySubsystemsTest {
         return Pattern.compile(Pattern.quote(ENGINE) + regex);
     }
 
+    @Tag("slow")
     @Test
     void shouldNotLoadUnusedSubsystemsWhenAClusterFailsOver() throws Exception {
         List<String> loaded = loadedClasses();

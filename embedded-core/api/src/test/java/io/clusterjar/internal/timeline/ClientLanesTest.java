@@ -6,6 +6,7 @@ import io.clusterjar.internal.timeline.ClientLanes.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class ClientLanesTest {
     private long nowNs;
     private final TimelineRecorder recorder = new TimelineRecorder("test", null, () -> nowNs, () -> 0);
 
+    @Tag("slow")
     @Test
     void shouldShowTheFailureAsTextWhenItContainsMarkup(@TempDir Path directory)
             throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class HtmlTimelineTest {
                 .isPositive();
     }
 
+    @Tag("slow")
     @Test
     void shouldOpenAtTheEventsBeforeTheViolation() throws IOException, InterruptedException {
         Browser.Page shown = Browser.orSkip(directory).open(page, """
@@ -104,6 +106,7 @@ class HtmlTimelineTest {
         assertThat(shown.number("squeezed")).as("quiet times").isGreaterThanOrEqualTo(2);
     }
 
+    @Tag("slow")
     @Test
     void shouldZoomFilterSearchAndExpandIdleTime() throws IOException, InterruptedException {
         assertThat(evaluate(page, """
@@ -127,6 +130,7 @@ class HtmlTimelineTest {
                 .containsPattern("\"tip\":\"fault 1: isolate .*node-2 → node-\\d bus: \\d");
     }
 
+    @Tag("slow")
     @Test
     void shouldCollapseIdleShardsWhenThereAreAHundredNodes() throws IOException, InterruptedException {
         long[] nowNs = new long[1];

@@ -101,6 +101,7 @@ class SimulateCommandTest {
                 .endsWith(" \r");
     }
 
+    @Tag("slow")
     @Test
     void shouldShrinkAndReplayALostWriteWhenTheExampleOfTheHelpRuns() throws IOException {
         String example = "--check no-lost-writes --node-timeout 2s --duration 1m";

@@ -92,6 +92,7 @@ class UpProcessTest {
         assertThat(home).isEmptyDirectory();
     }
 
+    @Tag("slow")
     @Test
     void shouldNotInterpretAnArgumentWhenItFollowsTheDelimiter() throws Exception {
         String file = "@" + Files.writeString(files.resolve("arguments"), "expanded");
@@ -124,6 +125,7 @@ class UpProcessTest {
         assertThat(home).isEmptyDirectory();
     }
 
+    @Tag("slow")
     @Test
     void shouldEndTheCommandAndItsDescendantsWhenDownStopsTheDeployment() throws Exception {
         Process process = start(tool(up("--standalone", Probe.command("parent"))));
@@ -153,6 +155,7 @@ class UpProcessTest {
         assertThat(home).isEmptyDirectory();
     }
 
+    @Tag("slow")
     @Test
     void shouldReturnTheErrorWhenTheDetachedDeploymentCannotStart() {
         assertThat(run("up", "--detach", "--port", "0", "--config-file", "no such.conf"))

@@ -23,6 +23,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -289,6 +290,7 @@ class HttpFrontendTest {
         assertThat(logged).extracting(LogRecord::getLevel).containsExactly(Level.SEVERE, Level.SEVERE);
     }
 
+    @Tag("slow")
     @Test
     void shouldServeOthersWhenWaitsAndStreamsAreAtTheirLimits() throws Exception {
         start(NEVER);
@@ -309,6 +311,7 @@ class HttpFrontendTest {
         assertThat(send("GET /v1/await", HEADERS, "")).startsWith("HTTP/1.1 200");
     }
 
+    @Tag("slow")
     @Test
     void shouldServeOthersWhenStalledClientsOccupyEveryThread() throws IOException {
         start(NEVER);

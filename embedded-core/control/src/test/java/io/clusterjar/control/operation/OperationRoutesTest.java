@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,7 @@ class OperationRoutesTest {
         assertThat(cluster.clock().speed()).isEqualTo(10);
     }
 
+    @Tag("slow")
     @Test
     void shouldRefuseToCompleteMigrationWhenClusterStaysDown() {
         api.post("/v1/reshard", "{'to':'node-2','key':'b','holdAt':'opened'}").ok();

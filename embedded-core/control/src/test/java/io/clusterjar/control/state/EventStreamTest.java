@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -141,6 +142,7 @@ class EventStreamTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldDropReaderAndKeepNodesRunningWhenSocketIsNotRead() throws Exception {
         String large = "x".repeat(4096);
