@@ -427,7 +427,9 @@ class HttpFrontendTest {
 
     /** Returns the whole response, which also shows that the server closes the connection. */
     private String send(String line, String headers, String body) throws IOException {
-        return new String(open(request(line, headers, body)).getInputStream().readAllBytes(), ISO_8859_1);
+        try (Socket socket = open(request(line, headers, body))) {
+            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        }
     }
 
     private static String request(String line, String headers, String body) {
