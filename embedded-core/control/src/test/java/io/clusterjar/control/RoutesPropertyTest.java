@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ServerNode;
 import io.clusterjar.control.ApiDocument.Operation;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -35,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 2);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", Tier.isLong() ? 2 : 1);
     private static final int MAX_REPAIRS = 4;
     private static final long PATIENCE_MS = 200;
     private static final long HANG_MS = 30_000;

@@ -67,6 +67,7 @@ class ContainerRecipesTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("recipes")
     void shouldServeTheContainerWhenRedisFollowsTheRecipe(Recipe recipe) throws Exception {

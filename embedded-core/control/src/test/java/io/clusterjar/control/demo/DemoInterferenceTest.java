@@ -8,6 +8,7 @@ import io.clusterjar.LostWrite;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.WriteCounts;
 import io.clusterjar.control.ApiFixture;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ import tools.jackson.databind.JsonNode;
 class DemoInterferenceTest {
     /** The number of interferences, taken in turn, that follow each step. 19 runs every combination. */
     private static final int PER_STEP = Integer.getInteger("clusterjar.test.interferences", 6);
+
+    /** How many of them run before the long tier. */
+    private static final int SAMPLED_PER_STEP = 2;
 
     /** Phrases of the scripts, and what is true after a step with that phrase has gone as scripted. */
     private static final Map<String, Predicate<RedisDeployment>> CLAIMS = Map.of(
@@ -57,11 +61,14 @@ class DemoInterferenceTest {
     static List<Arguments> everyStep() {
         List<Arguments> cases = new ArrayList<>();
         Interference[] all = Interference.values();
+        int count = Tier.isLong() ? PER_STEP : SAMPLED_PER_STEP;
+        int first = 0;
         for (Demo demo : Demo.all()) {
             for (int steps = 0; steps < demo.story().get().steps().size(); steps++) {
-                for (int i = 0; i < PER_STEP; i++) {
-                    cases.add(Arguments.of(demo.name(), steps, all[cases.size() % all.length]));
+                for (int i = 0; i < count; i++) {
+                    cases.add(Arguments.of(demo.name(), steps, all[(first + i) % all.length]));
                 }
+                first += PER_STEP;
             }
         }
         return cases;

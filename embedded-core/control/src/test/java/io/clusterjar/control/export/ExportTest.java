@@ -72,6 +72,7 @@ class ExportTest {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldRepeatASplitBrainWhoseFailoverHappenedByItself() throws Exception {
         EmbeddedCluster cluster = EmbeddedCluster.builder()
