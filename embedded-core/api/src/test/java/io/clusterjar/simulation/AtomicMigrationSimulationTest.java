@@ -9,6 +9,7 @@ import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultMix.Kind;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the invariants while slots migrate atomically. {@code -Dclusterjar.test.seeds=1000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class AtomicMigrationSimulationTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 3);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.isLong() ? 3 : 1);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,7 @@ class RequestFaultsInPlansTest {
                 .duration(Duration.ofSeconds(60))
                 .workload(new BusyClients())
                 .invariants(Invariants.all())
-                .seedRange(1, Long.getLong("clusterjar.test.seeds", 4))
+                .seedRange(1, Long.getLong("clusterjar.test.seeds", Tier.isLong() ? 4 : 2))
                 .parallelism(2)
                 .run()
                 .assertPassed();

@@ -6,6 +6,7 @@ import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultMix.Kind;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("slow")
 class SlotAndReplicaMigrationTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 15);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.isLong() ? 15 : 5);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
 
     /** The first master loses both replicas, receives one from another master, and then crashes. */

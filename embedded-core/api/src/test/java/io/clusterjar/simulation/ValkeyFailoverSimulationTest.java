@@ -5,6 +5,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultMix.Kind;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the invariants under Valkey's election timing and replicated slot migrations. */
 class ValkeyFailoverSimulationTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 2);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.isLong() ? 2 : 1);
 
     @ParameterizedTest
     @Tag("slow")

@@ -122,16 +122,17 @@ class InjectedBugsTest {
     @ParameterizedTest
     @EnumSource(value = InjectedBug.class, names = "(SENTINEL|SITE)_.*", mode = EnumSource.Mode.MATCH_NONE)
     @Tag("long")
-    void shouldDetectAnInjectedBug(InjectedBug bug) {
+    void shouldDetectAnInjectedBugAndShrinkItsFailureToFewFaults(InjectedBug bug) {
         Scenario scenario = scenario(bug);
+        Simulation simulation = scenario.simulation(bug);
 
-        SimulationResult result =
-                scenario.simulation(bug).seedRange(1, scenario.seeds()).run();
+        List<SeedResult> failures = simulation.seedRange(1, scenario.seeds()).run().failures();
 
-        assertThat(result.failures()).isNotEmpty();
-        assertThat(result.failures())
+        assertThat(failures)
                 .extracting(failure -> failure.violation().orElseThrow().invariant())
                 .contains(scenario.caughtBy());
+        assertThat(simulation.shrink(failures.getFirst(), SHRINKING_RUNS).after().plan().steps())
+                .hasSizeLessThanOrEqualTo(MAX_FAULTS_AFTER_SHRINKING);
     }
 
     /** The remaining invariants are violated in {@code InvariantDetectionTest} and in the next test. */
@@ -171,18 +172,5 @@ class InjectedBugsTest {
         Scenario scenario = scenario(bug);
 
         scenario.simulation(null).seedRange(1, scenario.seeds()).run().assertPassed();
-    }
-
-    @ParameterizedTest
-    @EnumSource(value = InjectedBug.class, names = "(SENTINEL|SITE)_.*", mode = EnumSource.Mode.MATCH_NONE)
-    @Tag("long")
-    void shouldShrinkAFailureToFewFaults(InjectedBug bug) {
-        Scenario scenario = scenario(bug);
-        Simulation simulation = scenario.simulation(bug);
-        SeedResult failure =
-                simulation.seedRange(1, scenario.seeds()).run().failures().get(0);
-
-        assertThat(simulation.shrink(failure, SHRINKING_RUNS).after().plan().steps())
-                .hasSizeLessThanOrEqualTo(MAX_FAULTS_AFTER_SHRINKING);
     }
 }

@@ -14,6 +14,7 @@ import io.clusterjar.HeldMessages;
 import io.clusterjar.LocalClient;
 import io.clusterjar.NodeState;
 import io.clusterjar.access.Handles;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class ConcurrentApiUseTest {
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 150);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", Tier.isLong() ? 150 : 50);
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int THREADS = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

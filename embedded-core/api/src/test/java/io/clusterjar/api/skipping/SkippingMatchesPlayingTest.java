@@ -3,6 +3,7 @@ package io.clusterjar.api.skipping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.api.skipping.ScenarioRun.Result;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class SkippingMatchesPlayingTest {
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.firstSeed", 1);
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 4);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.isLong() ? 4 : 2);
     private static final int MAX_REPORTED_SEEDS = 5;
 
     @ParameterizedTest
