@@ -81,7 +81,7 @@ public final class AtomicResharding implements Fault {
             if (migration.tryComplete()) {
                 progress.accept(new ReshardProgress(slots.size(), slots.size(), migration.keyCount()));
             } else {
-                var unused = AtomicSlotMigration.moveAll(cluster, slots, held.target(), progress);
+                var _ = AtomicSlotMigration.moveAll(cluster, slots, held.target(), progress);
             }
             held.release();
         } else {

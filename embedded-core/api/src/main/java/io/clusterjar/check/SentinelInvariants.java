@@ -39,7 +39,7 @@ final class SentinelInvariants {
     }
 
     /** Tracks the terms of forced failovers, which have no election. */
-    private abstract static class ForcedFailoverWatch implements Invariant.Watch, ClusterListener {
+    abstract static class ForcedFailoverWatch implements Invariant.Watch, ClusterListener {
         private final Set<Term> forced = new LinkedHashSet<>();
 
         @Override

@@ -93,7 +93,7 @@ public final class WritesBesideNodes implements Workload {
             if (client.neighbour() != owner) {
                 client.placeWith(owner).recordIn(run.history());
             }
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     client.executeAsync(owner, "SADD", key, "m" + number).whenComplete(this::checkAccess);
             CompletableFuture<?> unusedToo = client.executeAsync(
                             owner, "SET", "short{" + key + "}" + number, "x", "PX", SHORT_TTL_MS)

@@ -82,10 +82,10 @@ public final class ClassPreloader implements Runnable, AutoCloseable {
         try {
             if (name.startsWith(JDK_PREFIX)) {
                 // Returns null if this platform or JDK version has no such class.
-                var unused = Class.forName(Object.class.getModule(), name.substring(JDK_PREFIX.length()));
+                var _ = Class.forName(Object.class.getModule(), name.substring(JDK_PREFIX.length()));
             } else {
                 // Reflection links, and thus verifies, a class without initialising it.
-                var unused = Class.forName(name, false, owner.getClassLoader()).getFields();
+                var _ = Class.forName(name, false, owner.getClassLoader()).getFields();
             }
         } catch (ClassNotFoundException | LinkageError e) {
             // A thread that needs the class gets the same error.

@@ -17,6 +17,7 @@ public record Reply(RespValue value) {
         ARRAY
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch is slower, and this runs for each reply.
     public Type type() {
         if (value instanceof RespValue.Bulk) {
             return Type.BULK;

@@ -111,7 +111,7 @@ public final class ClusterTopology extends DeploymentTopology {
         deployment.announce(); // A half-open link is reset when it is used.
         deployment.launcher().runtime().time().settle();
         // A link to a wrong announced address never opens, which the start has reported.
-        var unused = deployment.await().atMost(LINK_TIMEOUT).tryUntil(() -> {
+        var _ = deployment.await().atMost(LINK_TIMEOUT).tryUntil(() -> {
             List<Server> running = deployment.runningNodes();
             return running.stream()
                     .allMatch(node -> running.stream()
@@ -127,7 +127,7 @@ public final class ClusterTopology extends DeploymentTopology {
         for (Server replica : deployment.replicas()) {
             Server top = replica.topOfChain();
             if (top.isMaster() && replica.master().orElse(top) != top) {
-                var unused = replica.administer("CLUSTER", "REPLICATE", top.id());
+                var _ = replica.administer("CLUSTER", "REPLICATE", top.id());
                 reattached = true;
             }
         }

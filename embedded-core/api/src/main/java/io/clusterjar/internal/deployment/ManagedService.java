@@ -35,7 +35,7 @@ public final class ManagedService {
                     }
                     return planned.isOver();
                 };
-                var unused = deployment.await().tryUntil(over);
+                var _ = deployment.await().tryUntil(over);
             }
         } finally {
             deployment

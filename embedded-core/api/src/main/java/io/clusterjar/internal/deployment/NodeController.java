@@ -309,7 +309,7 @@ public final class NodeController implements Resettable {
     public void beforeNodesReset() {
         healInPlace(false);
         if (loadingHolds != null) {
-            var unused = loadingHolds.releaseAll();
+            var _ = loadingHolds.releaseAll();
         }
         if (relocations != null) {
             relocations.reset();

@@ -216,7 +216,7 @@ public final class Relocations {
 
     /** Stops all moved nodes and gives them their original addresses. The caller restarts them. */
     void returnAll() {
-        var unused = stopAndReturn(List.copyOf(originals.keySet()));
+        var _ = stopAndReturn(List.copyOf(originals.keySet()));
         deployment.serverRegistry().currentAndRemovedServers().forEach(node -> faults.unregister(Kind.ADDRESS, node));
     }
 

@@ -194,7 +194,7 @@ public final class SentinelTopology extends DeploymentTopology {
             return;
         }
         try {
-            var unused = replica.administer("REPLICAOF", master.host(), Integer.toString(master.port()));
+            var _ = replica.administer("REPLICAOF", master.host(), Integer.toString(master.port()));
         } catch (RedisErrorException e) { // it is loading or busy
             deployment.note(replica.name() + " rejected REPLICAOF, so a sentinel will correct it: " + e.getMessage());
         }

@@ -141,7 +141,7 @@ public final class UpgradeOperator {
                         + " manual failovers\n" + cluster.summary());
             }
             requireAllWrites(successor, master);
-            var unused = successor.administer("CLUSTER", "FAILOVER");
+            var _ = successor.administer("CLUSTER", "FAILOVER");
             await(successor::isMaster, FAILOVER_TIMEOUT);
         }
         require(

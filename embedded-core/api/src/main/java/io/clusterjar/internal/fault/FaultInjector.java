@@ -282,7 +282,7 @@ public final class FaultInjector {
         Supplier<Fault> swap = () -> deployment.nodeController().relocations().swap(first, second, resolved);
         return step
                 ? NodeFaults.restartStep(first.getFirst(), resolved, true, () -> {
-                    var unused = swap.get();
+                    var _ = swap.get();
                 })
                 : swap.get();
     }
@@ -301,7 +301,7 @@ public final class FaultInjector {
                                 : FaultValue.of(Kind.PARTITION, fault.arguments()));
             }
             case RING -> {
-                var unused = network();
+                var _ = network();
                 List<String> ring = endpoints(fault, "a");
                 yield new Operations(deployment, step).ring(fault, ring);
             }

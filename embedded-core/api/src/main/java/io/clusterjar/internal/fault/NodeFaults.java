@@ -110,7 +110,7 @@ public final class NodeFaults {
         if (!possible) {
             return CompoundFault.inactive(fault);
         }
-        var unused = tryStart(node, injection);
+        var _ = tryStart(node, injection);
         Fault injected = node.deployment().faultRegistry().find(fault.kind(), node);
         return injected == null
                 ? CompoundFault.inactive(fault)
@@ -123,7 +123,7 @@ public final class NodeFaults {
 
     /** Restarts a node, unless a disk fault prevents it. */
     public static void restart(Server node) {
-        var unused = tryStart(node, node::restart);
+        var _ = tryStart(node, node::restart);
     }
 
     /** Runs an action that starts the node. Returns false if a disk fault prevents the start. */

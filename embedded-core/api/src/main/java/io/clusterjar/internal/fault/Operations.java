@@ -96,7 +96,7 @@ record Operations(Deployment deployment, boolean step) {
         if (step) {
             return RetryingRepair.tryCommand(node, command);
         }
-        var unused = node.administer(command);
+        var _ = node.administer(command);
         return true;
     }
 
@@ -151,7 +151,7 @@ record Operations(Deployment deployment, boolean step) {
             return null;
         }
         ReplicaReplacement replacement = new ReplicaReplacement(deployment, node);
-        var unused = node.crash(CrashMode.PROCESS);
+        var _ = node.crash(CrashMode.PROCESS);
         return new RetryingRepair(deployment, fault, replacement::advance);
     }
 }

@@ -29,7 +29,7 @@ final class RetryingRepair implements Fault {
     /** Sends an administrative command to a running node, and returns true if it succeeded. */
     static boolean tryCommand(Server node, String... args) {
         try {
-            var unused = node.administer(args);
+            var _ = node.administer(args);
             return true;
         } catch (RedisErrorException e) {
             node.deployment().note(node.name() + " rejected " + String.join(" ", args) + ": " + e.getMessage());

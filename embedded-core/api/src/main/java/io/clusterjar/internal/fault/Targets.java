@@ -68,7 +68,7 @@ public record Targets(Deployment deployment, boolean step) {
             if (part instanceof Selectors.Client client) {
                 requireView(client.name());
             } else if (part == Selectors.Group.DATABASE) {
-                var unused = database();
+                var _ = database();
             }
             found.addAll(
                     part instanceof Selectors.Client

@@ -42,6 +42,7 @@ public final class LinkVerifier {
      *
      * @throws RejectedLinkException for the first link that is rejected
      */
+    @SuppressWarnings("IfChainToSwitch") // A switch would load one more class at every start.
     public static void verify(List<ManagedNode> nodes) {
         boolean hasSentinels = false;
         for (ManagedNode node : nodes) {

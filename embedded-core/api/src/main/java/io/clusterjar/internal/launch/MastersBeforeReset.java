@@ -22,7 +22,7 @@ record MastersBeforeReset(List<ManagedNode> masters) {
         for (ManagedNode node : masters) {
             if (!node.startRole().isMaster()) {
                 for (String type : List.of("normal", "pubsub")) {
-                    var unused = node.dataNode()
+                    var _ = node.dataNode()
                             .executeAsAdmin(Args.of(
                                     Bytes.latin1("CLIENT"),
                                     Bytes.latin1("KILL"),

@@ -23,7 +23,7 @@ public final class NodeVersion {
 
     /** Throws {@link IllegalArgumentException} if the profile lacks one of the node's parameters or values. */
     public void checkProfile(ServerProfile profile) {
-        var unused = convertedTo(profile);
+        var _ = convertedTo(profile);
     }
 
     /** Sets the profile of the next incarnation. The node must be down. */

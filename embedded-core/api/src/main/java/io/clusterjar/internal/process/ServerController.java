@@ -113,7 +113,7 @@ final class ServerController {
         ControlRequest request = new ControlRequest(args);
         try {
             if (connection != null) { // the server may have closed the connection
-                var unused = call(TIMEOUT_MS, channel -> channel.call("PING"));
+                var _ = call(TIMEOUT_MS, channel -> channel.call("PING"));
             }
             return request.send(connection(TIMEOUT_MS));
         } catch (IOException e) {

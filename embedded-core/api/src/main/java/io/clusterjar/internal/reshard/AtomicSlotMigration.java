@@ -113,7 +113,7 @@ public final class AtomicSlotMigration {
         }
         cluster.atSafepoint(() -> {
             try {
-                var unused = initiator.administer(command.toArray(String[]::new));
+                var _ = initiator.administer(command.toArray(String[]::new));
             } catch (RedisErrorException e) {
                 throw new ClusterjarException(initiator.name() + " rejected the slot migration: " + e.getMessage(), e);
             }

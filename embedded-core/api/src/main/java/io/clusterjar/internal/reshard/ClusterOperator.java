@@ -131,7 +131,7 @@ public final class ClusterOperator {
             if (orphan.isRunning()) {
                 cluster.atSafepoint(() -> LinkVerifier.verifyReplica(orphan.managedNode(), newMaster.managedNode()));
             }
-            var unused = orphan.administer("CLUSTER", "REPLICATE", newMaster.id());
+            var _ = orphan.administer("CLUSTER", "REPLICATE", newMaster.id());
         }
         cluster.atSafepoint(() -> {
             cluster.launcher().remove(node.managedNode());

@@ -163,7 +163,7 @@ public final class SlotMigration {
 
     private static boolean setSlotOrThrow(Server node, String... args) {
         try {
-            var unused = node.administer(args);
+            var _ = node.administer(args);
             return true;
         } catch (RedisErrorException e) {
             throw new ClusterjarException(

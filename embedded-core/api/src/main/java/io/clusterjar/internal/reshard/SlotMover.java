@@ -192,11 +192,12 @@ public final class SlotMover implements AutoCloseable {
 
     public void moveAll(int slot, Server target) {
         Server source = owner(slot);
-        while (source != target) {
-            List<byte[]> batch = keysOf(source, slot, KEY_BATCH_SIZE);
-            if (batch.isEmpty()) {
-                return;
-            }
+        if (source == target) {
+            return;
+        }
+        for (List<byte[]> batch = keysOf(source, slot, KEY_BATCH_SIZE);
+                !batch.isEmpty();
+                batch = keysOf(source, slot, KEY_BATCH_SIZE)) {
             migrate(source, target, batch);
         }
     }

@@ -211,7 +211,7 @@ public final class SimulatedClient {
                 throw new IllegalStateException(name() + " cannot wait for a future" + CANNOT_BLOCK_HINT);
             }
             Signal done = process.threads().signal();
-            var unused = future.whenComplete((_, _) -> done.raise());
+            var _ = future.whenComplete((_, _) -> done.raise());
             if (!done.await(FUTURE_TIMEOUT) && !future.isDone()) {
                 throw new IllegalStateException(
                         "The future did not complete within " + Durations.format(FUTURE_TIMEOUT) + " of virtual time");

@@ -126,12 +126,17 @@ class InjectedBugsTest {
         Scenario scenario = scenario(bug);
         Simulation simulation = scenario.simulation(bug);
 
-        List<SeedResult> failures = simulation.seedRange(1, scenario.seeds()).run().failures();
+        List<SeedResult> failures =
+                simulation.seedRange(1, scenario.seeds()).run().failures();
 
         assertThat(failures)
                 .extracting(failure -> failure.violation().orElseThrow().invariant())
                 .contains(scenario.caughtBy());
-        assertThat(simulation.shrink(failures.getFirst(), SHRINKING_RUNS).after().plan().steps())
+        assertThat(simulation
+                        .shrink(failures.getFirst(), SHRINKING_RUNS)
+                        .after()
+                        .plan()
+                        .steps())
                 .hasSizeLessThanOrEqualTo(MAX_FAULTS_AFTER_SHRINKING);
     }
 

@@ -90,7 +90,7 @@ public final class AppInstance {
 
     /** Pauses the process until {@link #resume} or healing, if it is running. */
     public void pause() {
-        var unused = inject(FaultValue.ofNode(Kind.PAUSE, Selector.client(name())));
+        var _ = inject(FaultValue.ofNode(Kind.PAUSE, Selector.client(name())));
     }
 
     /** Resumes the process, if it is paused. */
@@ -100,7 +100,7 @@ public final class AppInstance {
 
     /** Kills the process until {@link #restart} or healing, unless it is down. */
     public void kill() {
-        var unused = inject(FaultValue.ofNode(Kind.CRASH, Selector.client(name())));
+        var _ = inject(FaultValue.ofNode(Kind.CRASH, Selector.client(name())));
     }
 
     /** Starts a new incarnation now. Kills the current one first, if there is one. */
