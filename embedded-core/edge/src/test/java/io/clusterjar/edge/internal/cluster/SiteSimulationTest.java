@@ -49,16 +49,13 @@ class SiteSimulationTest {
         requireNone(checkTheme(seed, null));
     }
 
+    /** The whole runs of the seeds 0 to 10 begin with the other themes. */
     @Tag("slow")
     @ParameterizedTest(name = "[{index}] seed {0}: {1}")
     @TieredSource(
             value = {"167, a replaced master confirms a DEL", "25, a disk hangs"},
             addsLong = {
-                "1, two replicas share a snapshot",
-                "4, a firewall drops incoming connections",
                 "29, a machine boots late behind a broken link",
-                "8, an operator reshards",
-                "9, an operator turns the AOF off",
                 "100007, the links of a master drop large packets",
                 "100008, a master has no space for a snapshot"
             })
