@@ -21,7 +21,7 @@
     <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
     <excludedGroups>slow,long</excludedGroups>
     <!-- Optional: short test runs are faster with these options. -->
-    <test.jvm>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <test.jvm>-Xmx2g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</test.jvm>
   </properties>
 
   <dependencies>
@@ -124,7 +124,7 @@
         <forkCount>2</forkCount>
       </properties>
     </profile>
-    <!-- Optional: -Pslow,long also finds and shrinks each bug under random faults. -->
+    <!-- Optional: -Pslow,long also finds and shrinks each bug under random faults, and compares class loaders. -->
     <profile>
       <id>long</id>
       <properties>

@@ -83,6 +83,7 @@ class InstanceFaultsTest {
                         "app-1 starts at 43");
     }
 
+    @Tag("slow")
     @Test
     void shouldFindShrinkAndReplayAPauseThatOutlastsALeaseWhenTheMixIsStandard() {
         Simulation simulation = STANDALONE

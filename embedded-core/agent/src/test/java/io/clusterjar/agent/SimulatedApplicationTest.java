@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -184,6 +185,7 @@ class SimulatedApplicationTest {
                 .satisfies(failure -> assertThat(failure).hasMessageStartingWith("expected: <1> but was: <2>"));
     }
 
+    @Tag("slow")
     @Test
     void shouldReportTheFailureAndRequestsOfTheShrunkRun() throws IOException {
         String report =

@@ -27,6 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BugSearchTest {
     private static final int MAX_SEEDS = 60;
+    private static final int SHRINKING_RUNS = 30;
     private static final Simulation MINUTE =
             Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1)).faults(FaultMix.application());
     private static final Simulation SHORT = MINUTE.duration(Duration.ofSeconds(12));
@@ -41,7 +42,6 @@ class BugSearchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DOUBLE_CHARGE   | @0s+12s call clients action=drop-reply pattern="* account:customer-2 *"
-            TWO_LOCK_OWNERS | @0s+12s call clients action=pause pattern="select *max(number)*" duration=9s
             STALE_TOPOLOGY  | @6s+0s address master(k256) permanent=true
             STALE_CACHE     | @0s+12s call clients action=crash pattern="COMMIT" nth=2 duration=1s
             RACING_FILL     | ''
@@ -56,17 +56,19 @@ class BugSearchTest {
         assertPassed(simulation.workload(fixed(bug)).runSeed(failure.seed()));
     }
 
-    @Tag("slow")
+    /** The worker needs class loaders of its own, with and without the fix. */
+    @Tag("long")
     @Test
-    void shouldFindShrinkAndReplayTheDoubleChargeWhenTheFaultsAreRandom() {
-        findShrinkAndReplay(Bug.DOUBLE_CHARGE, 6);
+    void shouldFailOnlyWithoutFencingWhenAWorkerPauses() {
+        shouldFailOnlyWithoutTheFixWhenThePlanIsKnown(
+                Bug.TWO_LOCK_OWNERS, "@0s+12s call clients action=pause pattern=\"select *max(number)*\" duration=9s");
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
     void shouldFindShrinkAndReplayEachBugWhenTheFaultsAreRandom(Bug bug) {
-        assertThat(findShrinkAndReplay(bug, 30).steps()).hasSizeLessThanOrEqualTo(3);
+        assertThat(findShrinkAndReplay(bug).steps()).hasSizeLessThanOrEqualTo(3);
     }
 
     @Tag("slow")
@@ -90,7 +92,7 @@ class BugSearchTest {
     }
 
     /** {@code -Dbilling.seeds=100} compares more seeds. */
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldRepeatEachSeedWhenTheOrderAndTheClassLoaderDiffer() {
         int count = Integer.getInteger("billing.seeds", 2);
@@ -111,13 +113,13 @@ class BugSearchTest {
     }
 
     /** Returns the shrunk plan. */
-    private FaultPlan findShrinkAndReplay(Bug bug, int shrinkingRuns) {
+    private FaultPlan findShrinkAndReplay(Bug bug) {
         ApplicationWorkload buggy = bug.workload(billing, false);
         Simulation simulation = MINUTE.workload(buggy);
         SeedResult failure = find(simulation, buggy);
         assertShows(bug, failure);
 
-        SeedResult shrunk = simulation.shrink(failure, shrinkingRuns).after();
+        SeedResult shrunk = simulation.shrink(failure, SHRINKING_RUNS).after();
         assertThat(shrunk.plan().steps()).hasSizeLessThan(failure.plan().steps().size());
 
         SeedResult replayed = playOnce(simulation.prepare(shrunk.replayLine()), buggy);

@@ -1,9 +1,12 @@
 package io.clusterjar.agent.clients;
 
 import static io.clusterjar.agent.DeploymentType.CLUSTER;
+import static io.clusterjar.agent.DeploymentType.SENTINEL;
+import static io.clusterjar.agent.DeploymentType.STANDALONE;
 import static io.clusterjar.agent.clients.Deployments.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LostWrite;
@@ -28,10 +31,12 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Also runs with Lettuce 6.8 and Netty 4.1. */
 class LettuceTest {
@@ -47,21 +52,24 @@ class LettuceTest {
         return Deployments.of(CLUSTER).duration(duration).workload(Workloads.of(application));
     }
 
-    @ParameterizedTest
-    @CsvSource({"CLUSTER, sync", "SENTINEL, async", "STANDALONE, reactive"})
-    void shouldRecoverWhenTheMasterCrashes(DeploymentType type, String api) {
-        Deployments.assertRecovers(type, COUNTER.property(LettuceApp.API, api));
+    static List<Arguments> typesAndApis() {
+        List<Arguments> all = List.of(
+                arguments(CLUSTER, "sync"),
+                arguments(SENTINEL, "async"),
+                arguments(STANDALONE, "reactive"),
+                arguments(CLUSTER, "async"),
+                arguments(CLUSTER, "reactive"),
+                arguments(SENTINEL, "sync"),
+                arguments(SENTINEL, "reactive"),
+                arguments(STANDALONE, "sync"),
+                arguments(STANDALONE, "async"));
+        return all.subList(0, Tier.select(1, 3, all.size()));
     }
 
-    @Tag("long")
     @ParameterizedTest
-    @CsvSource({
-        "CLUSTER, async", "CLUSTER, reactive",
-        "SENTINEL, sync", "SENTINEL, reactive",
-        "STANDALONE, sync", "STANDALONE, async"
-    })
-    void shouldRecoverWithTheOtherApis(DeploymentType type, String api) {
-        shouldRecoverWhenTheMasterCrashes(type, api);
+    @MethodSource("typesAndApis")
+    void shouldRecoverWhenTheMasterCrashes(DeploymentType type, String api) {
+        Deployments.assertRecovers(type, COUNTER.property(LettuceApp.API, api));
     }
 
     @Test

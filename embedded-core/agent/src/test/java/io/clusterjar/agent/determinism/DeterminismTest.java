@@ -44,7 +44,10 @@ class DeterminismTest {
         assertRecordedTraces(stack);
     }
 
-    /** The hashes are recorded in the opposite order, so each seed meets both cold and warm classes. */
+    /**
+     * The hashes are recorded in the opposite order, so each seed meets both cold and warm classes. A quick run takes
+     * the classes as other tests have left them.
+     */
     private static void assertRecordedTraces(Stack stack) throws Exception {
         Path file = RECORDED.resolve(stack.name().toLowerCase(Locale.ROOT) + ".txt");
         if (Boolean.getBoolean("clusterjar.test.write")) {
@@ -54,7 +57,9 @@ class DeterminismTest {
         List<Long> seeds = Tier.select(List.of(2L), List.of(2L, 1L));
         List<String> recorded = Files.readAllLines(file);
         assertThat(recorded).hasSameSizeAs(SEEDS);
-        assertThat(lines(stack.simulation(), seeds, 1))
+        Simulation simulation = Tier.isQuick() ? stack.inSharedLoaders(DeploymentType.CLUSTER) : stack.simulation();
+
+        assertThat(lines(simulation, seeds, 1))
                 .as("%s; see the Javadoc of DeterminismTest if the change is intended", file.getFileName())
                 .containsExactlyInAnyOrderElementsOf(seeds.stream()
                         .map(seed -> recorded.get(SEEDS.indexOf(seed)))

@@ -200,7 +200,7 @@ record H2(ClassLoader loader) {
             throw error;
         }
         RuntimeException failure = new UnsupportedDatabaseException(
-                "This version of H2 cannot be simulated; use 2.4, which is tested: " + e);
+                "This version of H2 cannot be simulated; use 2.5 or 2.6, which are tested: " + e);
         failure.initCause(e);
         return failure;
     }

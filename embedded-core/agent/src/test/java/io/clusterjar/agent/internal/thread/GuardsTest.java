@@ -25,6 +25,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Code that would hang a run, or make it depend on real time, fails it with the thread and its stack. */
@@ -131,6 +132,7 @@ class GuardsTest {
         assertThat(message).contains("Thread main of app-1 used", "CPU time", "GuardsTest.java");
     }
 
+    @Tag("slow")
     @Test
     void shouldFailWhenThreadNeedsMonitorInsideJdk() {
         String message = programs.fails(() -> {
@@ -151,6 +153,7 @@ class GuardsTest {
                         "GuardsTest.java");
     }
 
+    @Tag("slow")
     @Test
     void shouldFailWhenThreadBlocksInNativeCall() {
         String message = programs.fails(() -> {

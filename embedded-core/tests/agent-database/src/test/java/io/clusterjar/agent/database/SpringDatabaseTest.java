@@ -72,6 +72,7 @@ class SpringDatabaseTest {
     private static final String DATA = "spring.sql.init.data-locations=classpath:shop/data.sql";
     private static final String AFTER_HIBERNATE = "spring.jpa.defer-datasource-initialization=true";
 
+    @Tag("long")
     @SimulatedApplication(
             value = Shop.class,
             deployment = STANDALONE,

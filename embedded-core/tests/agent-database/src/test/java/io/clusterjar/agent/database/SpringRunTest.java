@@ -11,6 +11,7 @@ import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.database.shop.Items;
 import io.clusterjar.agent.database.shop.Shop;
 import io.clusterjar.agent.database.shop.Stock;
+import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
@@ -39,6 +40,13 @@ class SpringRunTest {
         return Simulation.of(EmbeddedRedis.builder())
                 .duration(Duration.ofSeconds(40))
                 .workload(workload);
+    }
+
+    /** {@code runSeed} would load Spring again to repeat a failure. */
+    private static SeedResult playOnce(ApplicationWorkload workload) {
+        try (PreparedRun run = simulation(workload).prepare(1)) {
+            return run.play(workload);
+        }
     }
 
     /** Checks that every acknowledged row survives, and that a pool recovers. */
@@ -91,8 +99,7 @@ class SpringRunTest {
 
     @Test
     void shouldNameTheSettingsThatReplacePostgres() {
-        SeedResult result = simulation(SHOP.property("spring.datasource.url", "jdbc:postgresql://localhost/shop"))
-                .runSeed(1);
+        SeedResult result = playOnce(SHOP.property("spring.datasource.url", "jdbc:postgresql://localhost/shop"));
 
         assertThat(result.report()).contains("connected to PostgreSQL", "jdbc:h2:mem:testdb;MODE=PostgreSQL");
     }
@@ -106,7 +113,7 @@ class SpringRunTest {
 
     @Test
     void shouldRefuseAStartThatDropsTheTablesOfAnother() {
-        SeedResult result = simulation(SHOP.imports(OwnScript.class)).runSeed(1);
+        SeedResult result = playOnce(SHOP.imports(OwnScript.class));
 
         assertThat(result.report()).contains("dropped the table NOTE, which an earlier start of app-");
     }

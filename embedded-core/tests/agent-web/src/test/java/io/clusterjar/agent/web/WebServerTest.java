@@ -52,7 +52,7 @@ class WebServerTest {
                 .isEqualTo("app-1");
     }
 
-    @Tag("slow")
+    @Tag("long")
     @SimulatedApplication(
             value = Store.class,
             webServer = true,

@@ -12,6 +12,7 @@ import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.internal.install.Installation;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.agent.internal.run.ApplicationSpec;
+import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import jakarta.servlet.ServletContext;
@@ -78,8 +79,11 @@ class WebSetupTest {
         }
     }
 
+    /** Plays one run. {@code runSeed} would load Spring again to repeat a failure. */
     private static SeedResult run(ApplicationWorkload workload) {
-        return Simulation.of(EmbeddedRedis.builder()).workload(workload).runSeed(1);
+        try (PreparedRun run = Simulation.of(EmbeddedRedis.builder()).workload(workload).prepare(1)) {
+            return run.play(workload);
+        }
     }
 
     private static void assertFails(ApplicationWorkload workload, String message) {
