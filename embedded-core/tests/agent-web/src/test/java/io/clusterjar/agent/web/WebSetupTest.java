@@ -81,7 +81,8 @@ class WebSetupTest {
 
     /** Plays one run. {@code runSeed} would load Spring again to repeat a failure. */
     private static SeedResult run(ApplicationWorkload workload) {
-        try (PreparedRun run = Simulation.of(EmbeddedRedis.builder()).workload(workload).prepare(1)) {
+        try (PreparedRun run =
+                Simulation.of(EmbeddedRedis.builder()).workload(workload).prepare(1)) {
             return run.play(workload);
         }
     }
