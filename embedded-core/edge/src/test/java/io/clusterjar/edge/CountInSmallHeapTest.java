@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A start counts events in old data that exceeds its heap, in a JVM that exits at an {@link OutOfMemoryError}. */
 @Tag("slow")
@@ -73,7 +74,8 @@ class CountInSmallHeapTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "-XX:+UseSerialGC", addsLong = "-XX:+UseG1GC")
+    @Tag("long")
+    @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC"})
     void shouldStartWhenTheUnusedQueueExceedsTheHeap(String collector) throws Exception {
         try (EdgeRedis edge = startWithOutbox()) {
             for (int i = 0; i < EVENTS; i++) {

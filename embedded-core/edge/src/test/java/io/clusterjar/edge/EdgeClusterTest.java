@@ -61,7 +61,7 @@ class EdgeClusterTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldHandOverWithOneReplicaAndServeOnceTheMachineReturns() throws IOException {
         options = builder -> builder.replicas(1);
         form(3);

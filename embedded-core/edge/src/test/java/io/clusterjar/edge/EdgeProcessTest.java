@@ -115,7 +115,7 @@ class EdgeProcessTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "-XX:+UseG1GC", addsLong = "-XX:+UseSerialGC")
+    @TieredSource(value = "-XX:+UseSerialGC", addsLong = "-XX:+UseG1GC")
     void shouldRefuseOnlyTheRequestWithoutSystemGcWhenTheHeapIsFull(String collector)
             throws IOException, InterruptedException {
         Path log = directory.resolve("gc.log");

@@ -169,6 +169,7 @@ class FullHeapHealthTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAnswerAndRecoverWhenTheApplicationExhaustsTheHeap() throws IOException, InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             central.initialMaster().execute("SET", "events", "no stream");

@@ -81,7 +81,7 @@ class StrandedEventsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldAdviseAgainstAStopUntilARemovedMachineHasDelivered() {
         try (EmbeddedRedis central =
                         EmbeddedRedis.builder().config("maxmemory", "1").start();

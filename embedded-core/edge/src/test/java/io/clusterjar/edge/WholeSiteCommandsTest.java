@@ -132,6 +132,7 @@ class WholeSiteCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks(@TempDir Path directory) {
         site.close();
         start(EdgeRedis.builder(directory).confirmReplies(false));

@@ -55,7 +55,7 @@ class ReplicaNumberTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldKeepTheNumberOfASiteThroughDamageAndNameItToAMachineWithANewDisk() throws Exception {
         try (LoopbackSite site =
                 new LoopbackSite(directory, 1, machine -> machine.config("cluster-node-timeout", "1000"))) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a site on three hosts with each layout of addresses, and uses it with {@code redis-cli} from a fourth. */
 @Tag("slow")
@@ -49,9 +50,9 @@ class SiteAddressesTest {
 
     @ParameterizedTest(name = "{0}, bind {1}, peers by {2}, own name {3}, announces {4}, TLS {5}")
     @TieredSource(
-            value = "IPV4, * -::*, name, H, '', true",
+            value = "IPV4, 0.0.0.0, address, H, '', false",
             addsLong = {
-                "IPV4, 0.0.0.0, address, H, '', false",
+                "IPV4, * -::*, name, H, '', true",
                 "IPV4, 127.0.0.1 H, address, H, '', false",
                 "IPV4, SECOND H, name, H, '', false",
                 "IPV6, ::, address, H, '', false",
@@ -132,13 +133,13 @@ class SiteAddressesTest {
 
     /** Only the first machine has the fault, so the others must wait for it. */
     @ParameterizedTest(name = "bind {0}, own name {1}, announces {2}")
-    @TieredSource(
-            value = "NAME, 127.0.1.1, '', 0, m1 resolves to 127.0.1.1, hosts file",
-            addsLong = {
-                "H, 127.0.1.1, '', 0, m1 resolves to 127.0.1.1, hosts file",
-                "0.0.0.0, H, SECOND, 1, announces 192.168.50.1, cluster-announce-ip",
-                "0.0.0.0, H, 127.0.0.1, 1, announces 127.0.0.1, cluster-announce-ip"
-            })
+    @Tag("long")
+    @CsvSource(delimiter = '|', textBlock = """
+            NAME    | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
+            H       | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
+            0.0.0.0 | H         | SECOND    | 1 | announces 192.168.50.1     | cluster-announce-ip
+            0.0.0.0 | H         | 127.0.0.1 | 1 | announces 127.0.0.1        | cluster-announce-ip
+            """)
     void shouldNameTheCauseAndFormOnlyOnceItIsCorrected(
             String bind, String ownName, String announced, int reporter, String cause, String remedy) throws Throwable {
         site.build(Network.IPV4, false);

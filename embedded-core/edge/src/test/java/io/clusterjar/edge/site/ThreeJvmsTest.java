@@ -91,6 +91,7 @@ class ThreeJvmsTest {
     }
 
     @Test
+    @Tag("long")
     @Timeout(480)
     void shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk() throws Throwable {
         runSite(this::restartKillPartitionAndFillDisk);
@@ -106,7 +107,6 @@ class ThreeJvmsTest {
     }
 
     @Test
-    @Tag("long")
     @Timeout(480)
     void shouldKeepConfirmedWritesWhenAMachineReturnsLateWithAnothersAddressAndADamagedAof() throws Throwable {
         runSite(() -> {

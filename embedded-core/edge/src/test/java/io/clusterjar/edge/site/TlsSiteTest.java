@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
-import io.clusterjar.edge.TieredSource;
 import io.clusterjar.edge.TlsDirectory;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import io.clusterjar.runtime.tls.Credentials;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Formation, the cluster bus, replication, the handover and the client's redirects, all over TLS. */
 @Tag("slow")
@@ -122,7 +122,8 @@ class TlsSiteTest {
     }
 
     @ParameterizedTest
-    @TieredSource(value = "true", addsLong = "false")
+    @Tag("long")
+    @ValueSource(booleans = {true, false})
     void shouldNameTheMismatchAndRefuseToAcceptALossWhenAMachineReturnsWithOtherCredentials(boolean otherCa)
             throws Exception {
         try (LoopbackSite site = new LoopbackSite(

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ResizeSimulationTest {
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 0);
-        return LongStream.range(first, first + Long.getLong("clusterjar.test.seeds", Tier.select(2, 2, 4)));
+        return LongStream.range(first, first + Long.getLong("clusterjar.test.seeds", Tier.select(1, 1, 4)));
     }
 
     static Stream<InjectedBug> rules() {
