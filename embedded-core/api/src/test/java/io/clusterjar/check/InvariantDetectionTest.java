@@ -76,7 +76,7 @@ class InvariantDetectionTest {
 
     @Test
     void shouldFailWhenAnEpochHasTwoWinners() {
-        var unused = Invariants.oneWinnerPerEpoch().begin(scene);
+        var _ = Invariants.oneWinnerPerEpoch().begin(scene);
         scene.listener().onElected("node-4", 7, 2);
         scene.listener().onElected("node-4", 7, 2); // a repeated event for the same winner is allowed
         scene.listener().onElected("node-5", 8, 2);
@@ -88,7 +88,7 @@ class InvariantDetectionTest {
 
     @Test
     void shouldAllowWinnersInTwoShardsOnlyWhenVotersOutnumberShards() {
-        var unused = Invariants.oneWinnerPerEpoch().begin(scene);
+        var _ = Invariants.oneWinnerPerEpoch().begin(scene);
         for (int voter = 1; voter <= 4; voter++) {
             scene.listener().onVote("node-" + voter, "whoever", 9);
         }

@@ -88,7 +88,7 @@ class LostWritesAgreementTest {
                     wrong.add(text);
                 }
                 if (write.outcome() == Outcome.OK) {
-                    write.result().stream().filter(unused -> isFinalRead(write)).forEach(value -> {
+                    write.result().stream().filter(_ -> isFinalRead(write)).forEach(value -> {
                         if (reported.contains(write.key() + " " + value)) {
                             wrong.add(write.key() + " " + value);
                         }

@@ -235,7 +235,7 @@ class InstanceFaultsTest {
     void shouldReturnToTheOriginalAddressOnlyAtAResetWhenAMoveIsPermanent() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
             int original = cluster.node(0).port();
-            var unused = cluster.inject(FaultSpec.parse("address node-1 permanent=true"));
+            var _ = cluster.inject(FaultSpec.parse("address node-1 permanent=true"));
             int moved = cluster.node(0).port();
             cluster.healAll();
             assertThat(cluster.activeFaults()).isEmpty();

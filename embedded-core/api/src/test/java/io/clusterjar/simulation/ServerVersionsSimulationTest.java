@@ -91,7 +91,7 @@ class ServerVersionsSimulationTest {
             return;
         }
         String element = Long.toHexString(random.nextLong());
-        var unused = client.executeAsync("RPUSH", "list:" + random.nextInt(LISTS), element)
+        var _ = client.executeAsync("RPUSH", "list:" + random.nextInt(LISTS), element)
                 .thenRun(() -> acknowledged.add(element));
         run.schedule(
                 Duration.ofMillis(1 + random.nextInt(20)), () -> write(run, client, random, acknowledged, upgraded));

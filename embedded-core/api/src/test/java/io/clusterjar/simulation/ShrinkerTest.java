@@ -129,7 +129,7 @@ class ShrinkerTest {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .workload(run -> run.thread("t", () -> {
                     assertThat(run.cluster().masters().size()).isGreaterThan(1);
-                    var unused = run.cluster().replicaOf("k");
+                    var _ = run.cluster().replicaOf("k");
                     run.sleep(Duration.ofSeconds(1));
                     assertThat(run.cluster().nodes().size()).isGreaterThan(100);
                 }))

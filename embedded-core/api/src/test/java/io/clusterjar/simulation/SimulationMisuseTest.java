@@ -81,7 +81,7 @@ class SimulationMisuseTest {
 
         simulation(run -> run.schedule(Duration.ofSeconds(1), () -> {
                     assertThatThrownBy(() -> run.client("c").set("k", "v")).isInstanceOf(IllegalStateException.class);
-                    var unused = run.client("c").executeAsync("GET", "k").thenAccept(found::add);
+                    var _ = run.client("c").executeAsync("GET", "k").thenAccept(found::add);
                 }))
                 .run()
                 .assertPassed();

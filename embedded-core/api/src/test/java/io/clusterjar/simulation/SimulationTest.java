@@ -107,7 +107,7 @@ class SimulationTest {
                 Simulation.of(sixNodes()).faults(crashOfTheFirst()).duration(Duration.ofSeconds(5));
         SeedResult first = simulation.runSeed(7);
         Simulation changed = simulation.workload(run -> {
-            var unused = run.client("c").executeAsync("SET", "a", "b").thenRun(() -> run.reached("written"));
+            var _ = run.client("c").executeAsync("SET", "a", "b").thenRun(() -> run.reached("written"));
         });
 
         assertThat(simulation.replay(first.replayLine())).isEqualTo(first);

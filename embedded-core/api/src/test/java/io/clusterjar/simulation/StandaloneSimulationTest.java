@@ -49,7 +49,7 @@ class StandaloneSimulationTest {
             SeedResult result = simulation(1)
                     .faults(FaultPlan.parse("@1000+2000 " + fault))
                     .workload(run -> run.schedule(Duration.ofSeconds(1), () -> {
-                        var unused =
+                        var _ =
                                 run.client("c").executeAsync("SET", "k", "v").thenRun(() -> run.reached("written"));
                     }))
                     .invariants(new ReplicaAtTheEnd())
@@ -85,9 +85,9 @@ class StandaloneSimulationTest {
     @Test
     void shouldReplayAndShrinkAFailureWhenDataAreLost() {
         Simulation losing = simulation(2).workload(run -> {
-            var unused = run.client("c").executeAsync("SET", "k", "v");
+            var _ = run.client("c").executeAsync("SET", "k", "v");
             run.schedule(Duration.ofSeconds(59), () -> {
-                var unusedToo = run.client("c").executeAsync("GET", "k").thenAccept(value -> {
+                var _ = run.client("c").executeAsync("GET", "k").thenAccept(value -> {
                     if (value == null) {
                         run.fail("keeps-its-data", "k is gone");
                     }

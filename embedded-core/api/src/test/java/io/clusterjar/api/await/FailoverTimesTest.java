@@ -60,7 +60,7 @@ class FailoverTimesTest {
     @Test
     void shouldFailOverAtOnceWhenTheLastElectionBelongsToAnEarlierTest() {
         try (EmbeddedCluster cluster = startWithShortTimeout(ServerVersion.REDIS_7_2)) {
-            var unused = failOverAndBack(cluster);
+            var _ = failOverAndBack(cluster);
             cluster.clock().advance(SHORT_TIMEOUT.dividedBy(2)); // Gossip spreads the new roles.
             DataCleanup.healAndFlush(cluster);
             ClusterNode replica = cluster.replicaOf("k");

@@ -107,7 +107,7 @@ record FileSet(
             if (!file.matches()) {
                 throw new IllegalArgumentException(name + ": expected FILE: LINES, but found " + entry);
             }
-            List<String> lines = files.computeIfAbsent(file.group(1), unused -> new ArrayList<>());
+            List<String> lines = files.computeIfAbsent(file.group(1), _ -> new ArrayList<>());
             for (String line : file.group(2).split("; ", -1)) {
                 if (line.equals("!")) {
                     culprits.add(file.group(1));

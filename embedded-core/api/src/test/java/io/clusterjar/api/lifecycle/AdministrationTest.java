@@ -105,7 +105,7 @@ class AdministrationTest {
             ClusterNode source = cluster.masterOf("a");
             ClusterNode added = cluster.addMaster();
             ClusterNode replica = cluster.addReplica(added);
-            var unused = cluster.reshard("a").to(added, ReshardStep.HALF_MOVED);
+            var _ = cluster.reshard("a").to(added, ReshardStep.HALF_MOVED);
             assertThat(added.keyCount()).isEqualTo(KEYS / 2);
 
             cluster.removeNode(added);

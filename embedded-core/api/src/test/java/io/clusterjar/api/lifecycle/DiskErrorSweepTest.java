@@ -67,7 +67,7 @@ class DiskErrorSweepTest {
             redis = EmbeddedRedis.builder()
                     .replicas(isResync() ? 1 : 0)
                     .storage(TestHooks.storage((name, memory, access) ->
-                            disks.computeIfAbsent(name, unused -> new FailingDisk(new MemoryDisk("/" + name, memory)))))
+                            disks.computeIfAbsent(name, _ -> new FailingDisk(new MemoryDisk("/" + name, memory)))))
                     .config("appendonly", "yes")
                     .config("appendfsync", fsync)
                     .config("rdbcompression", "no")

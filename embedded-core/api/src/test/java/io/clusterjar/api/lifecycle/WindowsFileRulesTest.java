@@ -45,7 +45,7 @@ class WindowsFileRulesTest {
     }
 
     private EmbeddedRedis start(boolean valueStore) {
-        DiskFactory windows = (name, memory, access) -> disks.computeIfAbsent(name, unused -> {
+        DiskFactory windows = (name, memory, access) -> disks.computeIfAbsent(name, _ -> {
             WindowsDisk disk = new WindowsDisk(new MemoryDisk("/" + name, memory), violations);
             return valueStore ? disk.withValueStore(1000) : disk;
         });

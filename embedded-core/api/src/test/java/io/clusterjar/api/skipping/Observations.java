@@ -25,7 +25,7 @@ final class Observations {
     void add(String source, long timeMs, String text) {
         long disturbanceMs = schedule.disturbanceAt(timeMs);
         String time = disturbanceMs < 0 ? "at " + timeMs : "in reaction to " + disturbanceMs;
-        bySource.computeIfAbsent(source, unused -> new ArrayList<>()).add(time + " ms: " + text);
+        bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(time + " ms: " + text);
     }
 
     boolean isReacting() {

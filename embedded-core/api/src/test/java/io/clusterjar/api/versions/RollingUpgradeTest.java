@@ -129,7 +129,7 @@ class RollingUpgradeTest {
     void shouldRefuseToRollBackWhenAReplicaHasIgnoredANewCommand() {
         try (EmbeddedCluster cluster = startWithKeys(builder(REDIS_7_2));
                 LocalClient client = cluster.client()) {
-            var unused = cluster.rollingUpgrade(VALKEY_9_1, UpgradeStep.ALL_FAILED_OVER);
+            var _ = cluster.rollingUpgrade(VALKEY_9_1, UpgradeStep.ALL_FAILED_OVER);
             client.execute("HSETEX", "h", "EX", "600", "FIELDS", "1", "a", "1");
             cluster.await().replicated();
 
