@@ -162,7 +162,7 @@ class LaterReleaseSettingsTest {
         return server;
     }
 
-    @Tag("slow")
+    @Tag("long")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     @ParameterizedTest
     @CsvSource({"8.10.2, 0", "8.12.0, 2", "10.0.0, 2"})

@@ -70,6 +70,7 @@ class RealGoodReplicasTest {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldAcceptAWriteWhenExternalServersForbidConfigGet() {
         try (EmbeddedRedis owner = startProcesses();
@@ -93,6 +94,7 @@ class RealGoodReplicasTest {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldResetAClusterWhenATestHasLeftARequiredReplicaPaused() {
         try (EmbeddedCluster cluster = ProcessCrashTest.startWith(
