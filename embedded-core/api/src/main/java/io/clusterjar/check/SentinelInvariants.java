@@ -12,7 +12,7 @@ final class SentinelInvariants {
     private SentinelInvariants() {}
 
     /** One epoch of one monitored master. */
-    private record Term(String master, long epoch) {}
+    record Term(String master, long epoch) {}
 
     /** One sentinel's vote in a term. */
     private record Ballot(String sentinel, String master, long epoch) {}

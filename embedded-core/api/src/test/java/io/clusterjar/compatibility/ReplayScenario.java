@@ -79,7 +79,7 @@ enum ReplayScenario {
         if (run.isOver()) {
             return;
         }
-        CompletableFuture<?> unused = client.executeAsync(command(random));
+        CompletableFuture<?> _ = client.executeAsync(command(random));
         run.schedule(Duration.ofMillis(1 + random.nextInt(200)), () -> send(run, client, random));
     }
 

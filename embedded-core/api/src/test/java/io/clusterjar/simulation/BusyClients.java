@@ -25,7 +25,7 @@ final class BusyClients implements Workload {
         if (run.isOver()) {
             return;
         }
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 client.executeAsync(command(random)).whenComplete((reply, failure) -> run.reached(probe(failure)));
         run.schedule(Duration.ofMillis(1 + random.nextInt(MAX_GAP_MS)), () -> next(run, client, random));
     }

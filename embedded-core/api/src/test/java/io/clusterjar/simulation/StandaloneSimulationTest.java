@@ -49,8 +49,7 @@ class StandaloneSimulationTest {
             SeedResult result = simulation(1)
                     .faults(FaultPlan.parse("@1000+2000 " + fault))
                     .workload(run -> run.schedule(Duration.ofSeconds(1), () -> {
-                        var _ =
-                                run.client("c").executeAsync("SET", "k", "v").thenRun(() -> run.reached("written"));
+                        var _ = run.client("c").executeAsync("SET", "k", "v").thenRun(() -> run.reached("written"));
                     }))
                     .invariants(new ReplicaAtTheEnd())
                     .duration(Duration.ofSeconds(10))

@@ -58,14 +58,14 @@ class StandardMixTest {
             @1m52.845s+26ms move master(k271) from=13329
             """;
 
-    private enum Kind {
+    enum Kind {
         STANDALONE,
         SENTINEL,
         CLUSTER
     }
 
     /** The deployment that a seed selects. */
-    private record Shape(long seed, Kind kind, ServerVersion version, int replicas, int minReplicasToWrite) {
+    record Shape(long seed, Kind kind, ServerVersion version, int replicas, int minReplicasToWrite) {
         static Shape of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             Kind kind = Kind.values()[random.nextInt(Kind.values().length)];

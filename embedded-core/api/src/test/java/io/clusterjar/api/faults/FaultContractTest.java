@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FaultContractTest {
     private EmbeddedCluster cluster;
 
-    private record FaultCase(String description, Function<EmbeddedCluster, Fault> inject) {
+    record FaultCase(String description, Function<EmbeddedCluster, Fault> inject) {
         @Override
         public String toString() {
             return description;

@@ -302,9 +302,7 @@ class FaultKindsTest {
 
     private static void send(Run run, SimulatedClient client, int number, List<String> seen) {
         String key = "k" + number / 2 % 7;
-        var _ = (number % 2 == 0
-                        ? client.executeAsync("SET", key, "v", "EX", "100")
-                        : client.executeAsync("GET", key))
+        var _ = (number % 2 == 0 ? client.executeAsync("SET", key, "v", "EX", "100") : client.executeAsync("GET", key))
                 .whenComplete((reply, error) -> seen.add(number + ":" + (error == null ? reply : error.getMessage())));
         run.schedule(ofMillis(13), () -> send(run, client, number + 1, seen));
     }

@@ -28,7 +28,7 @@ class DiskErrorSweepTest {
 
     private static final int MAX_OPERATIONS = 200;
 
-    private enum Task {
+    enum Task {
         BGSAVE,
         BGREWRITEAOF,
         SEND_RESYNC,

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems may leave the port free")
 class PortReservationTest {
-    private enum Termination {
+    enum Termination {
         CRASH(ClusterNode::crash),
         STOP(ClusterNode::stop);
 

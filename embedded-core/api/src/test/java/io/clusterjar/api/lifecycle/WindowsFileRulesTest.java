@@ -27,7 +27,7 @@ class WindowsFileRulesTest {
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Disk> disks = new HashMap<>();
 
-    private enum Interruption {
+    enum Interruption {
         RESET(redis -> redis.reset()),
         RESTART(redis -> redis.nodes().forEach(ClusterNode::restart)),
         RESTART_WITHOUT_DATA(redis -> redis.nodes().forEach(ClusterNode::restartWithoutData)),
