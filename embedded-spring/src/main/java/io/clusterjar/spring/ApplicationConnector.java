@@ -187,7 +187,7 @@ final class ApplicationConnector {
             RedisDeployment started = deployment.get();
             ClientLogin kept = login;
             if (replaced.size() == 1) {
-                Object own = beans.getBean(replaced.get(0));
+                Object own = beans.getBean(replaced.getFirst());
                 LoadedNames.requireMaster(started, ClientLogin.masterInDetails(type, own));
                 kept = ClientLogin.ofDetails(type, own).checkedIn(started);
             }

@@ -35,7 +35,7 @@ record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
 
     static CleanupSettings of(Class<?> testClass) {
         List<Annotation> found = DeploymentAnnotation.findAll(testClass, TestAnnotations::find);
-        return found.isEmpty() ? NONE : of(found.get(0));
+        return found.isEmpty() ? NONE : of(found.getFirst());
     }
 
     static CleanupSettings of(Annotation annotation) {

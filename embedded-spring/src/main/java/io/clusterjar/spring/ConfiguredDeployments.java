@@ -58,13 +58,13 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
         requireAtMostOne(classes, serviceBeans);
         if (beans.containsBeanDefinition(EdgeProperties.BEAN)) {
             if (!classes.isEmpty() || !serviceBeans.isEmpty()) {
-                throw EdgeProperties.conflictWith(sources(classes, serviceBeans).get(0));
+                throw EdgeProperties.conflictWith(sources(classes, serviceBeans).getFirst());
             }
             EdgeConnector.register(context);
         } else if (!classes.isEmpty()) {
             start(classes.iterator().next(), beans);
         } else if (!serviceBeans.isEmpty()) {
-            ServiceConnector.register(context, serviceBeans.get(0), this::logAddresses);
+            ServiceConnector.register(context, serviceBeans.getFirst(), this::logAddresses);
         }
     }
 

@@ -37,8 +37,8 @@ final class ConnectionDetailsBean {
             case STANDALONE -> "Standalone";
         };
         if (info.mode() == DeploymentMode.STANDALONE) {
-            topology.put("getHost", info.seeds().get(0).host());
-            topology.put("getPort", info.seeds().get(0).port());
+            topology.put("getHost", info.seeds().getFirst().host());
+            topology.put("getPort", info.seeds().getFirst().port());
         } else {
             topology.put("getNodes", nodes(type, info.entryPoints()));
         }

@@ -186,7 +186,7 @@ final class ConnectionFactoryConfig {
             sentinel.setSentinelPassword(RedisPassword.of(credentials.passwordOrNull()));
             return sentinel;
         }
-        SeedAddress master = seeds.get(0);
+        SeedAddress master = seeds.getFirst();
         if (own instanceof StaticMasterReplicaConfiguration) {
             RedisStaticMasterReplicaConfiguration group =
                     new RedisStaticMasterReplicaConfiguration(master.host(), master.port());

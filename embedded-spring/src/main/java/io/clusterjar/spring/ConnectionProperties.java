@@ -139,7 +139,7 @@ final class ConnectionProperties {
                 .filter(environment::containsProperty)
                 .forEach(name -> properties.put(name, "")));
         ConnectionInfo info = connectionInfo(deployment, environment);
-        SeedAddress first = info.seeds().get(0);
+        SeedAddress first = info.seeds().getFirst();
         properties.put(PREFIX + "host", first.host());
         properties.put(PREFIX + "port", first.port());
         boolean cluster = info.mode() == DeploymentMode.CLUSTER;

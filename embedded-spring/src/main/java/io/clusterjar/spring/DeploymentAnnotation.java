@@ -44,9 +44,9 @@ record DeploymentAnnotation(DeploymentDescription declared, ClientDefaults defau
                     + " (declared, inherited or on an enclosing class); use only one");
         }
         try {
-            return found.isEmpty() ? null : read(found.get(0));
+            return found.isEmpty() ? null : read(found.getFirst());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(names.get(0) + " on " + owner.getName() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(names.getFirst() + " on " + owner.getName() + ": " + e.getMessage(), e);
         }
     }
 

@@ -63,7 +63,7 @@ final class RedissonConfig {
     void redirectTo(RedisDeployment deployment, Environment environment) {
         ConnectionInfo info = ConnectionInfo.of(deployment);
         Mode own = mode();
-        ClientCredentials inUrl = urls().isEmpty() ? null : ClientLogin.userIn(urls().get(0));
+        ClientCredentials inUrl = urls().isEmpty() ? null : ClientLogin.userIn(urls().getFirst());
         List<SeedAddress> addresses = addresses();
         boolean reaches = !addresses.isEmpty() && addresses.stream().allMatch(it -> it.belongsTo(deployment));
         Mode mode = own != null && reaches ? own : modeFor(info, own);
@@ -134,7 +134,7 @@ final class RedissonConfig {
                 .map(it -> scheme + (it.host().contains(":") ? "[" + it.host() + "]" : it.host()) + ":" + it.port())
                 .toList();
         boolean masterFirst = mode == Mode.SINGLE || mode == Mode.MASTER_SLAVE;
-        servers.setPropertyValue(mode.addressFields.get(0), masterFirst ? urls.get(0) : new ArrayList<>(urls));
+        servers.setPropertyValue(mode.addressFields.getFirst(), masterFirst ? urls.getFirst() : new ArrayList<>(urls));
         if (mode == Mode.MASTER_SLAVE) {
             servers.setPropertyValue("slaveAddresses", new LinkedHashSet<>(urls.subList(1, urls.size())));
         }

@@ -97,7 +97,7 @@ final class StreamListenerTask {
     }
 
     static Reflected containerOf(Reflected owner) {
-        return owner.isA("TaskSubscription") ? of(owner).get(0).container() : owner;
+        return owner.isA("TaskSubscription") ? of(owner).getFirst().container() : owner;
     }
 
     Task task() {

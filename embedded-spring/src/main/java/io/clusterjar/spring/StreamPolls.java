@@ -153,7 +153,7 @@ final class StreamPolls implements RedisConnectionFactory {
         }
         return switch (readers.size()) {
             case 0 -> forward(method, arguments);
-            case 1 -> new DeferredPoll(readers.get(0));
+            case 1 -> new DeferredPoll(readers.getFirst());
             default -> List.of(); // The task polls again, with an offset object of its own.
         };
     }

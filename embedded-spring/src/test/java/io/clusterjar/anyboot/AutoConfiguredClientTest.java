@@ -126,9 +126,9 @@ class AutoConfiguredClientTest {
             redis.opsForValue().set(KEY, "book");
 
             ClusterNode master =
-                    context.getBean(RedisDeployment.class).masters().get(0);
+                    context.getBean(RedisDeployment.class).masters().getFirst();
             assertThat(master.execute("GET", KEY)).isEqualTo("book");
-            assertThat(own.masters().get(0).keyCount() + ownCluster.node(0).keyCount())
+            assertThat(own.masters().getFirst().keyCount() + ownCluster.node(0).keyCount())
                     .isZero();
             assertThatThrownBy(() -> redis.opsForValue().set("order:1", "book")).hasStackTraceContaining("NOPERM");
             if (client == Client.LETTUCE) {
@@ -228,7 +228,7 @@ class AutoConfiguredClientTest {
     }
 
     private static ClusterNode ownMaster() {
-        return own.masters().get(0);
+        return own.masters().getFirst();
     }
 
     private void configure(Application application, Setting setting) throws IOException {
@@ -291,7 +291,7 @@ class AutoConfiguredClientTest {
                     } else if (config.isSentinelConfig()) {
                         config.useSentinelServers()
                                 .addSentinelAddress(
-                                        "redis://" + own.sentinelAddresses().get(0));
+                                        "redis://" + own.sentinelAddresses().getFirst());
                     } else {
                         config.useSingleServer().setAddress(url);
                     }

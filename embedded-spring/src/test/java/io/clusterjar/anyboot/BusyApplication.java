@@ -113,7 +113,7 @@ final class BusyApplication implements SmartLifecycle {
     private synchronized boolean replaceFailedListener() throws InterruptedException {
         Disposable owner = work;
         if (owner.isDisposed()
-                || (!listeners.isEmpty() && listeners.get(listeners.size() - 1).isActive())) {
+                || (!listeners.isEmpty() && listeners.getLast().isActive())) {
             return false;
         }
         Subscription listener = container.receive(StreamOffset.create("audit", ReadOffset.from(lastAudited)), entry -> {

@@ -113,7 +113,7 @@ class EdgeApplicationTest {
     void shouldDeliverTheEventsOfTheOutboxBean() throws InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().password("secret").start();
                 ConfigurableApplicationContext context = run(
-                        "clusterjar.edge.outbox=" + central.addresses().get(0),
+                        "clusterjar.edge.outbox=" + central.addresses().getFirst(),
                         "clusterjar.edge.outbox-password=secret",
                         "clusterjar.edge.outbox-stream=sales")) {
             Outbox outbox = context.getBean(Outbox.class);
@@ -147,7 +147,7 @@ class EdgeApplicationTest {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             central.node(0).pause();
             try (ConfigurableApplicationContext context =
-                    run("clusterjar.edge.replica-of=" + central.addresses().get(0))) {
+                    run("clusterjar.edge.replica-of=" + central.addresses().getFirst())) {
                 ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
                 assertThat(availability.getLivenessState()).isEqualTo(LivenessState.CORRECT);
                 assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);

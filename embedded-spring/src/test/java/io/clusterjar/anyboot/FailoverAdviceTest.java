@@ -220,7 +220,7 @@ class FailoverAdviceTest {
             await.converged();
             clusterClient().refreshPartitions();
         }
-        ClusterNode replica = application.deployment().replicasOf(node).get(0);
+        ClusterNode replica = application.deployment().replicasOf(node).getFirst();
 
         node.pause();
         await.until("its replica is promoted", replica::isMaster);
@@ -247,7 +247,7 @@ class FailoverAdviceTest {
     void shouldGiveNoAdviceAfterAManualFailoverOfACluster() {
         start(lettuce(Cluster.class));
         application.failOver(
-                master -> master.deployment().replicasOf(master).get(0).execute("CLUSTER", "FAILOVER"));
+                master -> master.deployment().replicasOf(master).getFirst().execute("CLUSTER", "FAILOVER"));
         application.deployment().await().fastForward().converged();
         application.writeWithRetry();
 

@@ -51,7 +51,7 @@ public final class RedissonUses implements AutoCloseable {
 
     static RedissonClient connect(Config config, RedisDeployment redis) {
         ConnectionInfo info = ConnectionInfo.of(redis);
-        String address = "redis://" + info.entryPoints().get(0).address();
+        String address = "redis://" + info.entryPoints().getFirst().address();
         switch (info.mode()) {
             case CLUSTER ->
                 config.useClusterServers()
@@ -65,7 +65,7 @@ public final class RedissonUses implements AutoCloseable {
                         .setMasterConnectionMinimumIdleSize(1)
                         .setSlaveConnectionMinimumIdleSize(1);
             default -> {
-                return connect(config, info.entryPoints().get(0).address());
+                return connect(config, info.entryPoints().getFirst().address());
             }
         }
         return Redisson.create(config.setNettyThreads(2));

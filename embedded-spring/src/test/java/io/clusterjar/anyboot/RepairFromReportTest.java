@@ -155,9 +155,9 @@ class RepairFromReportTest {
                     () -> commands.submit(application::write).get(PATIENCE_SECONDS, TimeUnit.SECONDS)))));
             assertThat(failure).doesNotContainNull();
             if (row.fault().isScoped()) {
-                injected.get(0).close();
+                injected.getFirst().close();
             }
-            return application.adviceFor(failure.get(0));
+            return application.adviceFor(failure.getFirst());
         }
     }
 

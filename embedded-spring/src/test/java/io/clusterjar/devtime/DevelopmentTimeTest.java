@@ -129,7 +129,7 @@ class DevelopmentTimeTest {
                     .contains(deployment.addresses())
                     .doesNotContain("secret");
             if (deployment instanceof EmbeddedSentinel redis) {
-                assertThat(log.lines().get(0)).contains(redis.sentinelAddresses());
+                assertThat(log.lines().getFirst()).contains(redis.sentinelAddresses());
             }
         }
         assertThatThrownBy(deployment::masters).isInstanceOf(IllegalStateException.class);

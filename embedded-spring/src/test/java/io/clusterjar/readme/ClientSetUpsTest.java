@@ -216,9 +216,9 @@ class ClientSetUpsTest {
     private void failOverManually() {
         deployment.await().fastForward().converged();
         if (deployment instanceof EmbeddedSentinel sentinel) {
-            sentinel.sentinels().get(0).execute("SENTINEL", "FAILOVER", ClientSetUp.MASTER_NAME);
+            sentinel.sentinels().getFirst().execute("SENTINEL", "FAILOVER", ClientSetUp.MASTER_NAME);
         } else {
-            ((EmbeddedCluster) deployment).replicasOf(master).get(0).execute("CLUSTER", "FAILOVER");
+            ((EmbeddedCluster) deployment).replicasOf(master).getFirst().execute("CLUSTER", "FAILOVER");
         }
         awaitPromotion();
         deployment.await().fastForward().converged();

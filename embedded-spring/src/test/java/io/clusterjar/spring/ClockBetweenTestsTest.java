@@ -30,7 +30,7 @@ class ClockBetweenTestsTest {
         assertThat(redis.sentinels()).noneMatch(SentinelNode::isTilted);
 
         redis.clock().advance(Duration.ofHours(1));
-        redis.masters().get(0).clock().skew(Duration.ofHours(1));
+        redis.masters().getFirst().clock().skew(Duration.ofHours(1));
         redis.sentinel(0).clock().skew(Duration.ofHours(-1));
         redis.await().fastForward().until("TILT mode", redis.sentinel(0)::isTilted);
     }

@@ -47,7 +47,7 @@ class FastFailoverTest {
                 @Autowired StringRedisTemplate redis,
                 @Autowired LettuceConnectionFactory factory) {
             ClusterNode master = cluster.masterOf(KEY);
-            ClusterNode replica = cluster.replicasOf(master).get(0);
+            ClusterNode replica = cluster.replicasOf(master).getFirst();
             List<ClusterNode> others =
                     cluster.nodes().stream().filter(node -> node != master).toList();
             redis.opsForValue().set(KEY, "book");

@@ -51,7 +51,7 @@ class MasterReplicaRecoveryTest {
 
     private final EmbeddedSentinel redis = EmbeddedSentinel.builder().start();
     private final ClusterNode master = redis.masterNamed(NAME);
-    private final ClusterNode replica = redis.replicasOf(master).get(0);
+    private final ClusterNode replica = redis.replicasOf(master).getFirst();
     private final List<Client> clients = new CopyOnWriteArrayList<>();
 
     /** Stands for a reconnect that was redirected before a cleanup, and has completed after it. */
