@@ -97,6 +97,18 @@
       <version>${boot.lettuce.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>${jedis.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>${redisson.version}</version>
+      <scope>provided</scope>
+    </dependency>
 
     <!-- The annotations declare which test classes must not run concurrently. -->
     <dependency>
@@ -145,13 +157,6 @@
       <artifactId>spring-boot-testcontainers</artifactId>
       <version>${spring-boot.version}</version>
       <scope>test</scope>
-    </dependency>
-    <!-- The compiler of JDK 25 needs the types of the fields of JedisConnectionFactory. -->
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <version>${jedis.version}</version>
-      <scope>provided</scope>
     </dependency>
     <!-- WithoutRedisson disables its auto-configuration, except in the tests about it. -->
     <dependency>
@@ -220,7 +225,7 @@
     </profile>
     <!-- Runs the compiled tests again with the older Spring Boot. -->
     <profile>
-      <id>slow</id>
+      <id>long</id>
       <build>
         <plugins>
           <plugin>
@@ -251,9 +256,8 @@
                     <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>
-                    <!-- These need Jedis or the actuator, which that class path lacks. -->
+                    <!-- This needs the actuator, which that class path lacks. -->
                     <exclude>**/GeneratedPasswordTest.java</exclude>
-                    <exclude>**/LostAddressTest.java</exclude>
                     <!-- These use OwnClients, which needs Jedis. -->
                     <exclude>**/readme/ClientSetUp*</exclude>
                     <exclude>**/readme/JedisRetryTest.java</exclude>

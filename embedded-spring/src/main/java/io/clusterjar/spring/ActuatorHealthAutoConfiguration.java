@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Registers a health indicator for the embedded Redis under Spring Boot 2.7 and 3. */
+/** Registers a health indicator for the embedded Redis under Spring Boot 3.5. */
 @AutoConfiguration
 @ConditionalOnProperty("clusterjar.enabled")
 @ConditionalOnClass(HealthIndicator.class)

@@ -4,7 +4,7 @@ import io.clusterjar.RedisDeployment;
 import org.springframework.boot.actuate.health.AbstractHealthIndicator;
 import org.springframework.boot.actuate.health.Health;
 
-/** The health indicator for Spring Boot 2.7 and 3. */
+/** The health indicator for Spring Boot 3.5. */
 final class ActuatorHealthIndicator extends AbstractHealthIndicator {
     private final RedisDeployment deployment;
 

@@ -13,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.test.context.cache.DefaultCacheAwareContextLoaderDelegate;
 import org.springframework.test.context.support.DefaultBootstrapContext;
@@ -37,7 +38,7 @@ final class AnnotationCheck {
 
     /** Throws if {@code @TestExecutionListeners} removes a listener that an annotation needs. */
     static void requireListeners(Class<?> testClass) {
-        if (TestAnnotations.find(testClass, TestExecutionListeners.class) == null) {
+        if (TestContextAnnotationUtils.findMergedAnnotation(testClass, TestExecutionListeners.class) == null) {
             return;
         }
         String feature = featureNeedingListeners(testClass);
@@ -70,13 +71,13 @@ final class AnnotationCheck {
     }
 
     private static @Nullable String featureNeedingListeners(Class<?> testClass) {
-        if (TestAnnotations.find(testClass, EmbeddedRedisChaos.class) != null
+        if (TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedRedisChaos.class) != null
                 || Arrays.stream(ReflectionUtils.getAllDeclaredMethods(testClass))
                         .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, EmbeddedRedisChaos.class))) {
             return "@EmbeddedRedisChaos";
         }
         for (Class<?> type : withConfigurations(testClass)) {
-            if (!DeploymentAnnotation.findAll(type, TestAnnotations::find).isEmpty()) {
+            if (!DeploymentAnnotation.findAll(type, TestContextAnnotationUtils::findMergedAnnotation).isEmpty()) {
                 CleanupSettings settings = CleanupSettings.of(type);
                 if (settings.mode() != BetweenTests.KEEP) {
                     return "betweenTests = " + settings.mode();

@@ -28,13 +28,12 @@ final class AotPlaceholders {
 
     /** Declares the beans and properties that {@link DeploymentBeans#register} registers at run time. */
     static void register(ConfigurableApplicationContext context, boolean cluster) {
-        BootVersion.CURRENT.requireAotSupport();
         BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
         declare(beans, DeploymentBeans.NAME, cluster ? EmbeddedCluster.class : EmbeddedRedis.class);
         declare(beans, "embeddedRedisNetwork", Network.class);
         declare(beans, "embeddedRedisClock", ClusterClock.class);
         declare(beans, "embeddedRedisAwait", Await.class);
-        Class<?> details = BootVersion.CURRENT.detailsType();
+        Class<?> details = BootTypes.connectionDetails();
         if (details != null) {
             declare(beans, ApplicationConnector.DETAILS, details);
         }

@@ -39,7 +39,7 @@ final class ApplicationConnector {
     private final ConfigurableApplicationContext context;
     private final DefaultListableBeanFactory beans;
     private final Supplier<RedisDeployment> deployment;
-    private final @Nullable Class<?> detailsType = BootVersion.CURRENT.detailsType();
+    private final @Nullable Class<?> detailsType = BootTypes.connectionDetails();
 
     private ClientLogin login = new ClientLogin(ClientCredentials.of(null, null), 0);
     private boolean completed;

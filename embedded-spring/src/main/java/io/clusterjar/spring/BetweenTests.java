@@ -66,8 +66,8 @@ import io.clusterjar.RedisDeployment;
  * test runs. The property {@code clusterjar.recover-clients=false} turns the recovery of clients and listeners off.
  *
  * <p>On real servers, a cleanup does not cover {@code CLIENT KILL}, or the writes that a client resends when it
- * reconnects; use the client once more in that test. If a library loses a subscription, as Redisson 3.37 can when a
- * Sentinel master changes, a warning names the channel; upgrade the library.
+ * reconnects; use the client once more in that test. If a library loses a subscription, a warning names the
+ * channel.
  *
  * @since 0.1.0
  */

@@ -4,6 +4,7 @@ import io.clusterjar.RedisDeployment;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
@@ -29,7 +30,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
             ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
             if (cleanup != null) {
                 cleanup.beforeTest(test.getTestClass(), mode);
-            } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestAnnotations::find)
+            } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestContextAnnotationUtils::findMergedAnnotation)
                     .isEmpty()) {
                 throw new IllegalStateException("The annotation on "
                         + test.getTestClass().getName()

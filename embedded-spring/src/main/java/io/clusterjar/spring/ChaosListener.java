@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestExecutionListener;
 
 /** Runs the plan of {@link EmbeddedRedisChaos} during each test. Registered in {@code META-INF/spring.factories}. */
@@ -29,7 +30,7 @@ final class ChaosListener implements TestExecutionListener, Ordered {
     /** Returns the annotation that applies to a test. */
     static @Nullable EmbeddedRedisChaos find(Class<?> testClass, Method method) {
         EmbeddedRedisChaos onMethod = AnnotatedElementUtils.findMergedAnnotation(method, EmbeddedRedisChaos.class);
-        return onMethod != null ? onMethod : TestAnnotations.find(testClass, EmbeddedRedisChaos.class);
+        return onMethod != null ? onMethod : TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedRedisChaos.class);
     }
 
     @Override

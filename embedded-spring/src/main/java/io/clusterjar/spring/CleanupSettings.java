@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * The cleanup settings of a test class.
@@ -34,7 +35,7 @@ record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
     }
 
     static CleanupSettings of(Class<?> testClass) {
-        List<Annotation> found = DeploymentAnnotation.findAll(testClass, TestAnnotations::find);
+        List<Annotation> found = DeploymentAnnotation.findAll(testClass, TestContextAnnotationUtils::findMergedAnnotation);
         return found.isEmpty() ? NONE : of(found.getFirst());
     }
 

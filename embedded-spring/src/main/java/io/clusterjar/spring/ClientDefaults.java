@@ -27,8 +27,7 @@ public enum ClientDefaults {
      * gets the topology from any node.
      *
      * <p>Under Sentinel, these settings do not cover a power loss, a pause or an isolation: Lettuce stays on the old
-     * master, as in production. Add {@code spring.data.redis.lettuce.read-from=upstream}. Before Spring Boot 3.5, call
-     * {@code readFrom(ReadFrom.UPSTREAM)} in a {@code LettuceClientConfigurationBuilderCustomizer} bean. If the
+     * master, as in production. Add {@code spring.data.redis.lettuce.read-from=upstream}. If the
      * application uses transactions, also set {@code spring.data.redis.lettuce.pool.enabled=false}, because those that
      * fail during a failover can exhaust a pool. Without a pool, each pipeline or transaction connects to every node
      * and sentinel.

@@ -30,7 +30,7 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
     static final String REDISSON = "org.redisson.Redisson";
     static final String REDISSON_FACTORY = "org.redisson.spring.data.connection.RedissonConnectionFactory";
 
-    private final @Nullable Class<?> propertiesType = BootVersion.CURRENT.propertiesType();
+    private final @Nullable Class<?> propertiesType = BootTypes.properties();
     private final @Nullable Class<?> factoryType = OptionalTypes.find(FACTORY_TYPE);
     private final @Nullable Class<?> redissonType = OptionalTypes.find("org.redisson.api.RedissonClient");
 

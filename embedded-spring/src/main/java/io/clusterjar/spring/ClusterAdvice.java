@@ -133,12 +133,8 @@ final class ClusterAdvice {
                 : ClusterClientOptions.create();
     }
 
-    /** Lettuce has no filter before version 6.1.6. */
     private boolean hasNodeFilter() {
-        Reflected options = new Reflected(options());
-        return options.hasField("nodeFilter")
-                && !options.field("nodeFilter")
-                        .equals(new Reflected(ClusterClientOptions.create()).field("nodeFilter"));
+        return !options().getNodeFilter().equals(ClusterClientOptions.DEFAULT_NODE_FILTER);
     }
 
     /** An adaptive refresh does not suffice, because a silent master fires no trigger. */

@@ -120,7 +120,6 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
     }
 
     private void start(Class<?> configuration, DefaultListableBeanFactory beans) {
-        BootVersion.CURRENT.requireSupported();
         DeploymentAnnotation annotation = DeploymentAnnotation.onConfiguration(configuration);
         RedisDeployment deployment = FrameworkDefaults.start(
                 context.getEnvironment()::getProperty,

@@ -83,7 +83,7 @@ final class ConnectionFactoryConfig {
             return;
         }
         Object client = Objects.requireNonNull(fields.getPropertyValue("clientConfiguration"));
-        boolean hasBundle = own == null && BootVersion.CURRENT.hasSslBundleInDetails();
+        boolean hasBundle = own == null;
         Object adjusted = lettuce
                 ? ClientTls.Lettuce.adjust(client, deployment, hasBundle)
                 : ClientTls.Jedis.adjust(client, deployment, hasBundle);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 
 /**
- * Recovers a Lettuce or Jedis connection factory of Spring Data Redis 2.7 or later. The factory keeps running, because
+ * Recovers a Lettuce or Jedis connection factory of Spring Data Redis. The factory keeps running, because
  * listeners and background threads hold its connections. Its shared connections also stay: Spring would reopen one
  * under the factory's lock, which deadlocks on an event loop.
  */

@@ -24,11 +24,7 @@ import org.springframework.core.env.PropertySource;
 
 /** Publishes the connection properties with the highest precedence, and optional client defaults with the lowest. */
 final class ConnectionProperties {
-    /** The prefix that this Spring Boot version reads. */
-    static final String PREFIX = BootVersion.CURRENT.redisPrefix();
-
-    /** Published with every version, so that placeholders which refer to it need not change with an upgrade. */
-    private static final String PORTABLE_PREFIX = "spring.data.redis.";
+    static final String PREFIX = "spring.data.redis.";
 
     private static final String ADDRESS_SOURCE = "clusterjar";
     /** The property prefix of the deployment's SSL bundle. */
@@ -61,11 +57,6 @@ final class ConnectionProperties {
             properties.remove(PREFIX + "ssl.enabled");
             properties.remove(PREFIX + "ssl.bundle");
         }
-        new LinkedHashMap<>(properties).forEach((name, value) -> {
-            if (name.startsWith(PREFIX)) {
-                properties.put(PORTABLE_PREFIX + name.substring(PREFIX.length()), value);
-            }
-        });
         environment.getPropertySources().addFirst(new MapPropertySource(ADDRESS_SOURCE, properties));
     }
 
@@ -163,10 +154,6 @@ final class ConnectionProperties {
 
     /** Overrides the application's production TLS settings. */
     private static void putTls(Map<String, Object> properties, RedisDeployment deployment) {
-        if (!BootVersion.CURRENT.hasSslBundles()) {
-            properties.put(PREFIX + "ssl", deployment.usesTls());
-            return;
-        }
         properties.put(PREFIX + "ssl.enabled", deployment.usesTls());
         if (deployment.usesTls()) {
             Tls tls = deployment.tls();

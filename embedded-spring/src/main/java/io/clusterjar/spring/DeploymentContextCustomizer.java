@@ -21,7 +21,6 @@ record DeploymentContextCustomizer(DeploymentDescription declared, ClientDefault
             ApplicationConnector.inherit(context);
             return;
         }
-        BootVersion.CURRENT.requireSupported();
         RedisDeployment deployment = FrameworkDefaults.start(context.getEnvironment()::getProperty, this::start);
         try {
             DeploymentBeans.register(deployment, deployment::close, defaults, context);

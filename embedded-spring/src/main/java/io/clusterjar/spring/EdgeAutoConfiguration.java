@@ -27,7 +27,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 
 /**
@@ -73,9 +72,7 @@ class EdgeAutoConfiguration {
         return edge.outbox();
     }
 
-    /** Primary, because older Spring Boot versions define their own in any case. */
     @Bean
-    @Primary
     @ConditionalOnMissingBean(ApplicationAvailability.class)
     EdgeAvailability clusterjarEdgeAvailability(@Qualifier(EdgeProperties.BEAN) EdgeRedis edge) {
         return new EdgeAvailability(edge);
@@ -127,7 +124,7 @@ class EdgeAutoConfiguration {
         }
     }
 
-    /** The health indicator for Spring Boot 2.7 and 3. */
+    /** The health indicator for Spring Boot 3.5. */
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
     @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthIndicator")
     @Conditional(ActuatorHealthAutoConfiguration.IndicatorEnabled.class)

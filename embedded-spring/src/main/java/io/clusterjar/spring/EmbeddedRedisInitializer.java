@@ -27,6 +27,7 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
+        SpringVersions.onClassPath().requireSupported();
         if (context.getBeanFactory().containsSingleton(DeploymentBeans.NAME)) {
             return;
         }
@@ -41,7 +42,6 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
             context.addBeanFactoryPostProcessor(new ConfiguredDeployments(context, Mode.APPLICATION));
             return;
         }
-        BootVersion.CURRENT.requireSupported();
         if (EdgeProperties.isEnabled(context.getEnvironment())) {
             throw EdgeProperties.conflictWith("clusterjar.enabled=true");
         }

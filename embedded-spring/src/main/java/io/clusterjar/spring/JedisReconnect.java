@@ -1,17 +1,12 @@
 package io.clusterjar.spring;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
-import org.apache.commons.pool2.impl.GenericObjectPool;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.DirectFieldAccessor;
+import io.clusterjar.frameworks.recovery.Reflected;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
-import redis.clients.jedis.Jedis;
+import redis.clients.jedis.ConnectionPool;
+import redis.clients.jedis.JedisCluster;
+import redis.clients.jedis.RedisClusterClient;
 
 /**
  * Closes the idle connections of Jedis after a change of address. Otherwise each of them makes a command time out. A
@@ -38,41 +33,15 @@ final class JedisReconnect implements BeanPostProcessor, PriorityOrdered {
         return bean;
     }
 
-    /** The client's field has another name from Spring Data Redis 4.1, and Jedis 3 wraps each pool. */
-    private static void closeIdleConnections(Object factory) {
-        DirectFieldAccessor fields = new DirectFieldAccessor(factory);
-        Object client = fields.getPropertyValue(fields.isReadableProperty("cluster") ? "cluster" : "redisClient");
-        if (client != null && call(client, "getClusterNodes") instanceof Map<?, ?> pools) {
-            for (Object pool : pools.values()) {
-                DirectFieldAccessor wrapper = new DirectFieldAccessor(pool);
-                Object own =
-                        wrapper.isReadableProperty("internalPool") ? wrapper.getPropertyValue("internalPool") : pool;
-                clear((GenericObjectPool<?>) Objects.requireNonNull(own));
-            }
+    /** No method returns the client. Its field has another name, and can have another type, from Spring Data Redis 4.1. */
+    @SuppressWarnings("deprecation") // Spring Data Redis 3.5 and 4.0 use JedisCluster.
+    private static void closeIdleConnections(JedisConnectionFactory factory) {
+        Object client = new Reflected(factory).field("redisClient", "cluster").value();
+        // A pattern switch would load RedisClusterClient, which Jedis 6 lacks.
+        if (client instanceof JedisCluster cluster) {
+            cluster.getClusterNodes().values().forEach(ConnectionPool::clear);
+        } else if (client != null) {
+            ((RedisClusterClient) client).getClusterNodes().values().forEach(ConnectionPool::clear);
         }
-    }
-
-    /** Before version 5, Jedis sends {@code QUIT} on each open connection that it destroys, and waits for the reply. */
-    private static <T> void clear(GenericObjectPool<T> pool) {
-        if (!ClassUtils.hasMethod(Jedis.class, "quit")) {
-            pool.clear();
-            return;
-        }
-        try {
-            for (int left = pool.getNumIdle(); left > 0 && pool.getNumIdle() > 0; left--) {
-                T connection = pool.borrowObject(Duration.ZERO);
-                try {
-                    call(connection, "disconnect");
-                } finally {
-                    pool.invalidateObject(connection);
-                }
-            }
-        } catch (Exception e) {
-            throw new IllegalStateException("Cannot close an idle connection of Jedis", e);
-        }
-    }
-
-    private static @Nullable Object call(Object target, String method) {
-        return ReflectionUtils.invokeMethod(ClassUtils.getMethod(target.getClass(), method), target);
     }
 }

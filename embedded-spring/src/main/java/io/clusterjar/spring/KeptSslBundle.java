@@ -21,7 +21,6 @@ final class KeptSslBundle {
     /** Throws if the property is set, but no bundle would be tested. */
     static void validate(Environment environment, RedisDeployment deployment) {
         if (isRequested(environment)) {
-            require(BootVersion.CURRENT.hasSslBundles(), "Spring Boot 3.1 or later");
             require(deployment.usesTls(), "a deployment with TLS; set tls or tlsFiles in the annotation");
             require(!name(environment).isBlank(), "the name of a bundle in " + BUNDLE_PROPERTY);
             String enabled = ConnectionProperties.PREFIX + "ssl.enabled";

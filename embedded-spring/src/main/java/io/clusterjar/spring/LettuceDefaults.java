@@ -13,12 +13,9 @@ import io.lettuce.core.resource.MappingSocketAddressResolver;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
-import org.springframework.util.ClassUtils;
 
 /**
  * The settings of {@link ClientDefaults#FAST_FAILOVER} for Lettuce that have no Spring Boot property. They are
@@ -32,9 +29,8 @@ final class LettuceDefaults {
 
     static void register(ConfigurableListableBeanFactory beans, RedisDeployment deployment, Environment environment) {
         DeploymentMode mode = DeploymentMode.of(deployment);
-        if (mode == DeploymentMode.CLUSTER
-                && !register(beans, "LettuceClientOptionsBuilderCustomizer", LettuceDefaults::dropReplacedMasters)) {
-            register(beans, "LettuceClientConfigurationBuilderCustomizer", BeforeBoot34::dropReplacedMasters);
+        if (mode == DeploymentMode.CLUSTER) {
+            register(beans, "LettuceClientOptionsBuilderCustomizer", LettuceDefaults::dropReplacedMasters);
         }
         register(beans, "ClientResourcesBuilderCustomizer", builder -> {
             if (mode == DeploymentMode.SENTINEL) {
@@ -46,11 +42,6 @@ final class LettuceDefaults {
     /** Makes Lettuce resend the commands queued for a failed master once another node owns its slots. */
     private static void dropReplacedMasters(Object builder) {
         if (builder instanceof ClusterClientOptions.Builder cluster) {
-            if (!ClassUtils.hasMethod(ClusterClientOptions.Builder.class, "nodeFilter", Predicate.class)) {
-                throw new IllegalStateException(
-                        "clientDefaults = FAST_FAILOVER requires Lettuce 6.1.6 or later for a cluster, but found Lettuce "
-                                + ClusterClientOptions.class.getPackage().getImplementationVersion());
-            }
             cluster.nodeFilter(
                     node -> !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty());
         }
@@ -65,25 +56,11 @@ final class LettuceDefaults {
                         HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
     }
 
-    /** Returns false if Spring Boot has no such customizer interface. */
-    private static boolean register(ConfigurableListableBeanFactory beans, String name, Consumer<Object> customize) {
-        Class<?> type = BootVersion.CURRENT.redisType(name);
+    private static void register(ConfigurableListableBeanFactory beans, String name, Consumer<Object> customize) {
+        Class<?> type = BootTypes.named(name);
         if (type != null) {
             beans.registerSingleton(
                     "embeddedRedis" + name, Proxies.customizer(type, Ordered.HIGHEST_PRECEDENCE, customize));
-        }
-        return type != null;
-    }
-
-    /** Spring Boot has no customizer for the client options before 3.4. A separate class, as Spring Data is optional. */
-    private static final class BeforeBoot34 {
-        static void dropReplacedMasters(Object builder) {
-            LettuceClientConfigurationBuilder configuration = (LettuceClientConfigurationBuilder) builder;
-            if (configuration.build().getClientOptions().orElse(null) instanceof ClusterClientOptions options) {
-                ClusterClientOptions.Builder changed = options.mutate();
-                LettuceDefaults.dropReplacedMasters(changed);
-                configuration.clientOptions(changed.build());
-            }
         }
     }
 }

@@ -40,17 +40,17 @@ record LettuceFactory(
         return factories;
     }
 
-    /** Avoids {@code getSingletonNames()}, which blocks before Spring 6.2 while another thread creates a bean. */
     private static Map<String, Object> singletonsOf(ApplicationContext context) {
         Map<String, Object> singletons = new LinkedHashMap<>();
         BeanFactory next = context instanceof ConfigurableApplicationContext own ? own.getBeanFactory() : null;
         while (next instanceof ConfigurableListableBeanFactory beans) {
-            beans.getBeanNamesIterator().forEachRemaining(name -> {
+            for (String name : beans.getSingletonNames()) {
+                // Excludes beans in creation, for which Spring would create an early reference.
                 Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
                 if (bean != null) {
                     singletons.putIfAbsent(name, bean);
                 }
-            });
+            }
             next = beans.getParentBeanFactory();
         }
         return singletons;

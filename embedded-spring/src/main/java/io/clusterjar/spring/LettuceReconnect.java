@@ -33,7 +33,7 @@ final class LettuceReconnect implements NettyCustomizer {
 
     /** The application's customizers can replace the delay, and their Netty customizer stays in effect. */
     static void register(ConfigurableListableBeanFactory beans, AddressWatch watch) {
-        Class<?> type = BootVersion.CURRENT.redisType("ClientResourcesBuilderCustomizer");
+        Class<?> type = BootTypes.named("ClientResourcesBuilderCustomizer");
         if (type == null) {
             return;
         }

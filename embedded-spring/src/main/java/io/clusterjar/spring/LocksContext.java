@@ -8,8 +8,8 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Declares {@link ContextLocks} to JUnit Jupiter. JUnit before 5.12 ignores {@code providers} and requires a
- * {@code value}, so there is also a shared lock that excludes nothing; {@link TestLockListener} takes over there.
+ * Declares {@link ContextLocks} to JUnit Jupiter. The shared lock in {@code value} excludes nothing. Without it, a
+ * JUnit that is too old would fail during discovery, before {@link SpringVersions} can name the minimum.
  *
  * <p>A separate annotation, because javac warns about the constant if a project without Jupiter uses it directly.
  */

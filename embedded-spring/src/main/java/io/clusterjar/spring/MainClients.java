@@ -4,11 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 
 /** Distinguishes the application's main Redis client from a further one for another server. Thread-safe. */
 final class MainClients {
@@ -33,10 +32,8 @@ final class MainClients {
             return true;
         }
         BeanDefinition definition = beans.getBeanDefinition(name);
-        BeanWrapper attributes = new BeanWrapperImpl(definition);
         return definition.isAutowireCandidate()
-                && (!attributes.isReadableProperty("defaultCandidate") // From Spring 6.2.
-                        || Boolean.TRUE.equals(attributes.getPropertyValue("defaultCandidate")));
+                && (!(definition instanceof AbstractBeanDefinition own) || own.isDefaultCandidate());
     }
 
     /**

@@ -103,8 +103,7 @@ final class MessageListenerRecovery implements RecoverableClient {
         List<byte[]> patterns = topics("patternMapping");
         List<byte[]> channels = topics("channelMapping");
         AtomicBoolean confirmed = new AtomicBoolean();
-        String prefix = "org.springframework.data.redis.listener.SynchronizingMessageListener$Subscription";
-        String type = prefix + (OptionalTypes.has(prefix + "Synchronization") ? "Synchronization" : "Synchronizion");
+        String type = "org.springframework.data.redis.listener.SynchronizingMessageListener$SubscriptionSynchronization";
         subscriber.call("addSynchronization", subscriber.create(type, patterns, channels, (Runnable)
                 () -> confirmed.set(true)));
         try {

@@ -41,19 +41,6 @@ final class Proxies {
                 ClassUtils.getAllInterfaces(target));
     }
 
-    /** Returns an object that calls {@code target}, and then passes the argument of one method to an observer. */
-    static Object observing(Class<?> type, Object target, String methodName, Consumer<Object> observer) {
-        return create(
-                (_, method, arguments) -> {
-                    Object result = invoke(target, method, arguments);
-                    if (method.getName().equals(methodName)) {
-                        observer.accept(arguments[0]);
-                    }
-                    return result;
-                },
-                type);
-    }
-
     private static @Nullable Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);

@@ -22,8 +22,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An {@code org.redisson.config.Config} of Redisson 3.21 or later. It accesses fields, because no public method reads or
- * replaces the server configuration. Redisson 4 has the login and TLS settings both there and in the outer configuration.
+ * An {@code org.redisson.config.Config}. It accesses fields, because no public method reads or replaces the server
+ * configuration. Redisson 4 has the login and TLS settings both there and in the outer configuration.
  */
 final class RedissonConfig {
     /** The interface through which Redisson's starter passes its configuration. */
@@ -173,7 +173,6 @@ final class RedissonConfig {
         }
         if (!ConnectionInfo.certificateNamesHost(deployment)) {
             set(servers, "sslVerificationMode", "CA_ONLY");
-            set(servers, "sslEnableEndpointIdentification", false); // Its predecessor.
         }
     }
 

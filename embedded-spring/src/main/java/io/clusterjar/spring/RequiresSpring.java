@@ -20,6 +20,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.ContextHierarchy;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
@@ -66,9 +67,9 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
         }
 
         private static boolean configuresAContext(Class<?> testClass) {
-            return TestAnnotations.find(testClass, ContextConfiguration.class) != null
-                    || TestAnnotations.find(testClass, ContextHierarchy.class) != null
-                    || TestAnnotations.find(testClass, BootstrapWith.class) != null
+            return TestContextAnnotationUtils.findMergedAnnotation(testClass, ContextConfiguration.class) != null
+                    || TestContextAnnotationUtils.findMergedAnnotation(testClass, ContextHierarchy.class) != null
+                    || TestContextAnnotationUtils.findMergedAnnotation(testClass, BootstrapWith.class) != null
                     || Arrays.stream(testClass.getDeclaredClasses())
                             .anyMatch(nested -> MergedAnnotations.from(nested).isPresent(Configuration.class));
         }
@@ -82,7 +83,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
             Class<?> testClass = context.getRequiredTestClass();
             return !MergedAnnotations.from(context.getRequiredTestMethod()).isPresent(EmbeddedRedisChaos.class)
                     && !MergedAnnotations.from(testClass).isPresent(EmbeddedRedisChaos.class)
-                    && !DeploymentAnnotation.findAll(testClass, TestAnnotations::find)
+                    && !DeploymentAnnotation.findAll(testClass, TestContextAnnotationUtils::findMergedAnnotation)
                             .isEmpty();
         }
 

@@ -74,11 +74,7 @@ final class SentinelAdvice {
         List<String> lines = new ArrayList<>();
         if (!followsEvents(factory)) {
             lines.add("Lettuce queries the sentinels only when it reconnects, in production and with FAST_FAILOVER");
-            lines.add(
-                    BootVersion.CURRENT.hasReadFromProperty()
-                            ? "Set " + ConnectionProperties.PREFIX
-                                    + "lettuce.read-from=upstream, so that it follows their events"
-                            : "Call readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer bean");
+            lines.add("Set " + ConnectionProperties.PREFIX + "lettuce.read-from=upstream, so that it follows their events");
             lines.add(
                     "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
         }

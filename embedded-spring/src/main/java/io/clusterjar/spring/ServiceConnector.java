@@ -4,7 +4,6 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
@@ -12,8 +11,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.weaving.LoadTimeWeaverAware;
-import org.springframework.instrument.classloading.LoadTimeWeaver;
 import org.springframework.util.StringUtils;
 
 /**
@@ -24,7 +21,7 @@ import org.springframework.util.StringUtils;
  * after them. Clients that an embedded web server needs earlier depend on it through Spring Boot's Redis properties and
  * connection details.
  */
-class ServiceConnector implements LoadTimeWeaverAware {
+final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFactory> {
     private static final String NAME = "embeddedRedisServiceConnector";
 
     /** The start of the name of the bean that binds {@code spring.data.redis.*}. */
@@ -63,15 +60,12 @@ class ServiceConnector implements LoadTimeWeaverAware {
             beans.getBean(NAME);
             return started.get();
         });
-        Class<?> type = OptionalTypes.has("org.springframework.beans.factory.BeanFactoryInitializer")
-                ? Initializer.class
-                : ServiceConnector.class;
-        RootBeanDefinition connector = new RootBeanDefinition(type);
+        RootBeanDefinition connector = new RootBeanDefinition(ServiceConnector.class);
         connector.setInstanceSupplier(() -> {
             RedisDeployment deployment = start.get();
             application.publish(deployment);
             onStart.accept(deployment);
-            return BeanUtils.instantiateClass(type);
+            return new ServiceConnector();
         });
         connector.setDependsOn(ownerBean);
         connector.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
@@ -84,16 +78,9 @@ class ServiceConnector implements LoadTimeWeaverAware {
         }
     }
 
+    /** Spring creates beans of this type first, even before a JPA entity manager factory. */
     @Override
-    public void setLoadTimeWeaver(LoadTimeWeaver weaver) {
-        // Spring creates beans of this type early, which is all that is needed.
-    }
-
-    /** From Spring 6.2, beans of this type are created earlier still, before a JPA entity manager factory. */
-    static final class Initializer extends ServiceConnector implements BeanFactoryInitializer<ListableBeanFactory> {
-        @Override
-        public void initialize(ListableBeanFactory beans) {
-            // Creating this bean has started the deployment and published its properties.
-        }
+    public void initialize(ListableBeanFactory beans) {
+        // Creating this bean has started the deployment and published its properties.
     }
 }

@@ -329,7 +329,7 @@ final class StreamListenerTask {
     }
 
     private Optional<Consumer> consumer() {
-        Object consumer = field("pollState").field("consumer").value(); // An Optional in older versions.
+        Object consumer = field("pollState").field("consumer").value(); // An Optional in Spring Data 3.5.
         return (consumer instanceof Optional<?> optional ? optional : Optional.ofNullable(consumer))
                 .map(Consumer.class::cast);
     }

@@ -7,8 +7,8 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Keeps a test that cleans up or heals the deployment from overlapping with other tests, if {@link ContextLocks} cannot:
- * without Jupiter 5.12 or later. Registered in {@code META-INF/spring.factories}.
+ * Keeps a test that cleans up or heals the deployment from overlapping with other tests, in JUnit 4 and TestNG.
+ * Jupiter uses {@link ContextLocks}. Registered in {@code META-INF/spring.factories}.
  */
 final class TestLockListener implements TestExecutionListener, Ordered {
     /** Just outside {@link BetweenTestsListener}. */
@@ -41,7 +41,7 @@ final class TestLockListener implements TestExecutionListener, Ordered {
         if (!lock.tryAcquire(count, MAX_WAIT_MINUTES, TimeUnit.MINUTES)) {
             throw new IllegalStateException(
                     "Timed out after " + MAX_WAIT_MINUTES + " minutes waiting for parallel tests"
-                            + " to release the Redis deployment; run them in sequence, or use JUnit 5.12 or later");
+                            + " to release the Redis deployment; run them in sequence, or use JUnit Jupiter");
         }
         test.setAttribute(ATTRIBUTE, new Permits(lock, count));
     }

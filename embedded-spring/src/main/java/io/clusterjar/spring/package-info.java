@@ -7,10 +7,10 @@
  *
  * The deployment starts before the context is refreshed and closes after all other beans. The deployment and its
  * {@code Network}, {@code ClusterClock} and {@code Await} are beans. A {@code DataRedisConnectionDetails} bean
- * ({@code RedisConnectionDetails} in Spring Boot 3.1 to 3.5) describes it.
+ * ({@code RedisConnectionDetails} in Spring Boot 3.5) describes it.
  *
  * <p>The addresses, password and TLS settings are also published as {@code spring.data.redis.*} properties
- * ({@code spring.redis.*} in Spring Boot 2.7) with the highest precedence. The application keeps its database number,
+ * with the highest precedence. The application keeps its database number,
  * and its user name and password if the deployment defines that user. With {@code clusterjar.keep-ssl-bundle=true}, it
  * also keeps its SSL bundle. The login can be in {@code url}, in {@code username} and {@code password}, in a
  * {@code RedisConfiguration} or connection details bean, or in Redisson's configuration. The context fails if it names
@@ -62,9 +62,10 @@
  *
  * <h2>Versions</h2>
  *
- * Spring Boot 2.7 and later are supported, with JUnit Jupiter 5.8 and later or JUnit 4. The properties and deployment
- * beans also work without Spring Boot. Test contexts can be processed ahead of time; native test images are
- * untested.
+ * Spring Boot 3.5.5 and later are supported, with JUnit Jupiter 5.12 and later or JUnit 4. The properties and deployment
+ * beans also work without Spring Boot, from Spring Framework 6.2 and Spring Data Redis 3.5. With an older version, every
+ * context fails with a message that names the minimum. Test contexts can be processed ahead of time; native test images
+ * are untested.
  *
  * <h2>The main client</h2>
  *
@@ -90,7 +91,7 @@
  *       its deployment.
  *   <li>A test class can have only one of the deployment annotations, including inherited ones.
  *   <li>Classes that differ only in {@code betweenTests} or {@code failOnFaultsLeft} share a context.
- *   <li>With AOT, the deployment starts at run time. {@code clusterjar.enabled} then needs Spring Boot 3.4.
+ *   <li>With AOT, the deployment starts at run time.
  * </ul>
  */
 @NullMarked

@@ -1,7 +1,5 @@
 package io.clusterjar.anyboot;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.clusterjar.spring.EmbeddedRedisCluster;
 import io.clusterjar.spring.EmbeddedRedisSentinel;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
@@ -25,9 +23,8 @@ import org.springframework.util.ClassUtils;
 
 /** Builds an application with only the Redis auto-configuration, which starts much faster than a whole one. */
 final class Application {
-    static final boolean BOOT_2 = SpringBootVersion.getVersion().startsWith("2.");
     static final boolean BOOT_4 = SpringBootVersion.getVersion().startsWith("4.");
-    static final String PREFIX = BOOT_2 ? "spring.redis." : "spring.data.redis.";
+    static final String PREFIX = "spring.data.redis.";
 
     private static final String PACKAGE = BOOT_4
             ? "org.springframework.boot.data.redis.autoconfigure."
@@ -96,9 +93,8 @@ final class Application {
                 .run();
     }
 
-    /** Returns a type of the Redis auto-configuration. Aborts the test if this version lacks it. */
+    /** Returns a type of the Redis auto-configuration. */
     static Class<?> bootType(String name) {
-        assumeTrue(ClassUtils.isPresent(PACKAGE + name, null), "This Spring Boot has no " + name);
         return ClassUtils.resolveClassName(PACKAGE + name, null);
     }
 
@@ -125,7 +121,6 @@ final class Application {
                             "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
                             stem + "AutoConfiguration",
                             stem + "ReactiveAutoConfiguration")
-                    .filter(name -> ClassUtils.isPresent(name, null))
                     .toArray(String[]::new);
         }
     }
@@ -134,7 +129,7 @@ final class Application {
         @Override
         public String[] selectImports(AnnotationMetadata metadata) {
             String stem = "org.redisson.spring.starter.RedissonAutoConfiguration";
-            String starter = BOOT_4 ? stem + "V4" : ClassUtils.isPresent(stem + "V2", null) ? stem + "V2" : stem;
+            String starter = stem + (BOOT_4 ? "V4" : "V2");
             return Stream.concat(Stream.of(starter), Stream.of(super.selectImports(metadata)))
                     .toArray(String[]::new);
         }

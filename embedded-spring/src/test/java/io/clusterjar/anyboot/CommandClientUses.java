@@ -22,7 +22,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisCluster;
 
 /** The scripts, pipelines and transactions of Jedis, Lettuce and Spring Data, for {@link SecondRunTest}. */
-@SuppressWarnings("deprecation") // Jedis 3 lacks the replacement of JedisCluster.
+@SuppressWarnings("deprecation") // Jedis 6 lacks the replacement of JedisCluster.
 final class CommandClientUses implements AutoCloseable {
     private static final String KEY = "k";
     private static final byte[] KEY_BYTES = {'k'};

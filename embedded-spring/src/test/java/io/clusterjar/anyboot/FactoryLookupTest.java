@@ -57,7 +57,6 @@ class FactoryLookupTest {
         }
     }
 
-    /** Before Spring 6.2, the creation of a bean holds the lock of all singletons. */
     @Test
     void shouldGiveAdviceWhileAnotherThreadCreatesABean() {
         CompletableFuture<Void> entered = new CompletableFuture<>();

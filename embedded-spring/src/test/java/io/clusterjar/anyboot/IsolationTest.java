@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
 
 /**
  * No test fails because of the test before it: a seeded sample of the combinations of client, topology, scope, cleanup
@@ -43,10 +41,7 @@ class IsolationTest {
 
     static Stream<Combination> sample() {
         List<Combination> all = new ArrayList<>(SpringCombination.all());
-        if (!Application.BOOT_2) { // The class does not compile with its JUnit and Jedis.
-            Class<?> injected = ClassUtils.resolveClassName("io.clusterjar.anyboot.InjectedCombination", null);
-            all.addAll(ReflectionTestUtils.<List<Combination>>invokeMethod(injected, "all"));
-        }
+        all.addAll(InjectedCombination.all());
         Collections.shuffle(all, new Random(SEED));
         return all.stream().filter(it -> SELECTED.matcher(it.toString()).find()).limit(COMBINATIONS);
     }

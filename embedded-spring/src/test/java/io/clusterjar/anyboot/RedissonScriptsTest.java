@@ -34,14 +34,9 @@ class RedissonScriptsTest {
         return FrameworkDefaults.start(property -> null, starter);
     }
 
-    /** Turns the script cache on, which is the default only in newer versions. */
-    private static Config config() {
-        return new Config().setUseScriptCache(true);
-    }
-
-    /** Returns a client that has run a batch. It stays open, because Redisson 3.21 clears the record on shutdown. */
+    /** Returns a client that has run a batch. It stays open, because Redisson can clear the record on shutdown. */
     private static RedissonClient warmClient(RedisDeployment redis) {
-        RedissonClient client = RedissonUses.connect(config(), redis);
+        RedissonClient client = RedissonUses.connect(new Config(), redis);
         RedissonUses.runBatch(client, BatchOptions.defaults(), "k");
         return client;
     }
@@ -56,7 +51,7 @@ class RedissonScriptsTest {
     }
 
     private static void runBatch(RedisDeployment redis) {
-        runBatch(RedissonUses.connect(config(), redis));
+        runBatch(RedissonUses.connect(new Config(), redis));
     }
 
     private static void assertScriptIsMissing(RedissonClient client) {
@@ -77,9 +72,9 @@ class RedissonScriptsTest {
     void shouldLoadScriptsAgainWhenTheClientUsesAViewAndAHostName() {
         try (var redis = start(EmbeddedRedis.builder()::start)) {
             String address = "localhost:" + redis.clientView("shop").portOf(redis.node(0));
-            runBatch(RedissonUses.connect(config(), address));
+            runBatch(RedissonUses.connect(new Config(), address));
             redis.reset();
-            runBatch(RedissonUses.connect(config(), address));
+            runBatch(RedissonUses.connect(new Config(), address));
         }
     }
 
@@ -99,7 +94,7 @@ class RedissonScriptsTest {
     @Test
     void shouldNotRecordAScriptWhenItsLoadBeganBeforeTheReset() {
         try (var redis = start(EmbeddedRedis.builder()::start)) {
-            RedissonClient client = RedissonUses.connect(config(), redis);
+            RedissonClient client = RedissonUses.connect(new Config(), redis);
             Reflected services =
                     new Reflected(client).field("connectionManager").call("getServiceManager");
             client.shutdown(0, 5, TimeUnit.SECONDS);

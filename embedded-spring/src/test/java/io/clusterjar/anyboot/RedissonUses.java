@@ -34,7 +34,7 @@ import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
 /** Uses of each family of Redisson's objects, for {@link SecondRunTest}. Each expects an empty server. */
-@SuppressWarnings("deprecation") // Redisson 3.21 lacks the replacements.
+@SuppressWarnings("deprecation") // Redisson 3.52 lacks some replacements.
 public final class RedissonUses implements AutoCloseable {
     final Map<String, Executable> byName = new LinkedHashMap<>();
     private final RedissonClient client;
@@ -253,7 +253,6 @@ public final class RedissonUses implements AutoCloseable {
                 () -> client.getRemoteService()
                         .get(Greeter.class, 1, MINUTES, 1, MINUTES)
                         .greet("v"));
-        // No worker runs the tasks: Redisson 3.21 occasionally loses a result, also with only FLUSHALL between runs.
         var executor = client.getExecutorService("tasks");
         add("executor", true, () -> executor.hasTask(executor.submit(new Task()).getTaskId()));
         if (!client.getConfig().isClusterConfig()) { // Redisson 4.7 sends keys of two slots, and gets CROSSSLOT.

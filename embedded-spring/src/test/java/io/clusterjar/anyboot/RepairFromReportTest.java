@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -43,13 +42,10 @@ class RepairFromReportTest {
     /** Not a property: the application creates its factory, which no property reaches. */
     private static final String OWN_FACTORY = "own factory";
 
-    private static final boolean HAS_READ_FROM = SpringBootVersion.getVersion().compareTo("3.5") > 0;
 
     private static final Pattern PROPERTY = Pattern.compile("Set " + Application.PREFIX + "([\\w.-]+=\\w+)");
     private static final Pattern PERIOD_IN_CODE =
             Pattern.compile("(?s)creates the factory.*enablePeriodicRefresh\\(Duration.ofSeconds\\((\\d+)\\)\\)");
-    private static final String CUSTOMIZER =
-            "readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer";
 
     /** The time after which the failing test gives up, as with Awaitility. It exceeds a configured timeout. */
     private static final int PATIENCE_SECONDS = 4;
@@ -164,10 +160,6 @@ class RepairFromReportTest {
     private static List<String> settingsIn(String advice) {
         List<String> settings = new ArrayList<>();
         PROPERTY.matcher(advice).results().forEach(found -> settings.add(found.group(1)));
-        assertThat(advice).doesNotContain(HAS_READ_FROM ? CUSTOMIZER : READ_FROM);
-        if (advice.contains(CUSTOMIZER)) {
-            settings.add(READ_FROM);
-        }
         return settings;
     }
 
@@ -180,8 +172,6 @@ class RepairFromReportTest {
                         "redisConnectionFactory",
                         LettuceConnectionFactory.class,
                         () -> ownFactory(context.getBean(RedisDeployment.class), advice)));
-            } else if (setting.equals(READ_FROM) && !HAS_READ_FROM) {
-                ReportedApplication.readingFromUpstream(application);
             } else {
                 application.redis(setting.split("=")[0], setting.split("=")[1]);
             }

@@ -12,7 +12,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** The exception in this package: it needs Spring Boot 3.1. */
 @Tag("slow")
 class ServiceConnectionTest {
     static class RedisBean {

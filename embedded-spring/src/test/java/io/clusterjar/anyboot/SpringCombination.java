@@ -171,7 +171,7 @@ record SpringCombination(
                 manager.beforeTestMethod(instance, method);
                 RedisDeployment redis = context.getBean(RedisDeployment.class);
                 sequence.runNext(redis, client, busy, () -> {
-                    if (busy && hasStreamListener()) {
+                    if (busy) {
                         context.getBean(BusyApplication.class).verify(redis);
                         context.getBean(SecondServer.class).verify();
                     }
@@ -186,9 +186,6 @@ record SpringCombination(
 
     private Client clientOf(ApplicationContext context) {
         Set<Feature> features = EnumSet.allOf(Feature.class);
-        if (!hasStreamListener()) {
-            features.remove(Feature.STREAM_LISTENER);
-        }
         if (library == Library.LETTUCE_REACTIVE_POOL) {
             var values = context.getBean(ReactiveStringRedisTemplate.class).opsForValue();
             return new Client(
@@ -239,21 +236,14 @@ record SpringCombination(
                     new ChannelTopic(TestSequence.CHANNEL));
             return container;
         });
-        if (hasStreamListener()) {
-            context.registerBean(
-                    "orders",
-                    StreamMessageListenerContainer.class,
-                    () -> streamListener(context.getBean(RedisConnectionFactory.class), received));
-        }
-        if (busy && hasStreamListener()) {
+        context.registerBean(
+                "orders",
+                StreamMessageListenerContainer.class,
+                () -> streamListener(context.getBean(RedisConnectionFactory.class), received));
+        if (busy) {
             context.registerBean(BusyApplication.class);
             context.registerBean(SecondServer.class, library.name().startsWith("JEDIS"));
         }
-    }
-
-    /** With Redisson 3.21, a listener fails at its first empty poll, without any fault. */
-    private boolean hasStreamListener() {
-        return library != Library.REDISSON || !Application.BOOT_2;
     }
 
     static StreamMessageListenerContainer<String, MapRecord<String, String, String>> streamListener(

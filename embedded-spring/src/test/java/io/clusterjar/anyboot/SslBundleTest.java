@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.util.ClassUtils;
 
 /** An application that keeps its own SSL bundle. */
 @Tag("slow")
@@ -19,7 +18,6 @@ class SslBundleTest {
     private static final String KEEP = "clusterjar.keep-ssl-bundle";
     private static final String CA = "spring.ssl.bundle.pem.shop.truststore.certificate";
     private static final String CORRECT_CA = "${spring.ssl.bundle.pem.clusterjar.truststore.certificate}";
-    private static final boolean HAS_BUNDLES = ClassUtils.isPresent("org.springframework.boot.ssl.SslBundle", null);
 
     @EmbeddedRedisStandalone(tls = true)
     static class Encrypted {}
@@ -41,11 +39,6 @@ class SslBundleTest {
 
     @Test
     void shouldTestTheCertificatesOfTheApplicationOnlyWhenItKeepsItsBundle() {
-        if (!HAS_BUNDLES) {
-            assertThatThrownBy(new Application(Client.LETTUCE, Encrypted.class).property(KEEP, true)::run)
-                    .hasMessageContaining("requires Spring Boot 3.1");
-            return;
-        }
         try (EmbeddedRedis other = EmbeddedRedis.builder().tls().start()) {
             URI wrongCa = other.tls().caCertificate().toUri();
             assertThat(write(shop(Client.LETTUCE, Encrypted.class, wrongCa))).isEqualTo("clusterjar");
@@ -71,6 +64,6 @@ class SslBundleTest {
                                 shop(Client.LETTUCE, Encrypted.class, CORRECT_CA)
                                         .redis("ssl.enabled", false))
                 .forEach((requirement, application) -> assertThatThrownBy(application.property(KEEP, true)::run)
-                        .hasMessageContaining(KEEP + "=true requires " + (HAS_BUNDLES ? requirement : "Spring Boot")));
+                        .hasMessageContaining(KEEP + "=true requires " + requirement));
     }
 }

@@ -27,7 +27,7 @@ class StreamListenerPropertyTest {
             Library.LETTUCE_POOL,
             Library.LETTUCE_REPLICA_READS,
             Library.JEDIS_POOL,
-            Application.BOOT_2 ? Library.LETTUCE : Library.REDISSON);
+            Library.REDISSON);
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 1);

@@ -84,7 +84,7 @@ class WholeApplicationTest {
     @Nested
     @SpringBootTest(
             classes = Application.Redis.class,
-            properties = {"spring.redis.client-type=jedis", "spring.data.redis.client-type=jedis"})
+            properties = "spring.data.redis.client-type=jedis")
     @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
     @DirtiesContext
     class JedisWithAPool {

@@ -1,12 +1,10 @@
-package io.clusterjar.spring;
+package io.clusterjar.anyboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterjar.anyboot.Application.Client;
 import io.clusterjar.edge.EdgeRedis;
-import io.clusterjar.spring.SiteReadsTest.Formed;
-import io.clusterjar.spring.SiteReadsTest.WithRedisson;
-import io.clusterjar.spring.SiteReadsTest.WithSpringData;
 import io.clusterjar.testing.FreePorts;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.NettyCustomizer;
@@ -14,20 +12,25 @@ import io.netty.channel.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.redisson.client.DefaultNettyHook;
+import org.redisson.config.Config;
+import org.redisson.spring.starter.RedissonAutoConfigurationCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
@@ -41,26 +44,15 @@ class LostAddressTest {
     @TempDir
     Path directory;
 
-    static class OwnNettyCustomizer {
-        final AtomicInteger channels = new AtomicInteger();
-
-        @Bean
-        ClientResourcesBuilderCustomizer countChannels() {
-            return builder -> builder.nettyCustomizer(new NettyCustomizer() {
-                @Override
-                public void afterChannelInitialized(Channel channel) {
-                    channels.incrementAndGet();
-                }
-            });
-        }
-    }
+    /** Counted by the application's own Netty customizer or hook. */
+    private final AtomicInteger channels = new AtomicInteger();
 
     @ParameterizedTest
-    @ValueSource(strings = {"lettuce", "redisson"})
-    void shouldFailASentWriteAndReconnectWhenTheAddressIsLost(String client) {
+    @EnumSource(names = {"LETTUCE", "REDISSON"})
+    void shouldFailASentWriteAndReconnectWhenTheAddressIsLost(Client client) {
         try (ConfigurableApplicationContext context = application(client).run();
                 Jedis node = new Jedis("127.0.0.1", port)) {
-            SiteReadsTest.awaitFormed(context.getBean(EdgeRedis.class));
+            awaitFormed(context);
             StringRedisTemplate redis = context.getBean(StringRedisTemplate.class);
             assertThat(redis.opsForValue().increment("sales")).isEqualTo(1);
             node.clientPause(Duration.ofMinutes(5).toMillis(), ClientPauseMode.WRITE);
@@ -76,8 +68,8 @@ class LostAddressTest {
                     .withStackTraceContaining("has lost the address 127.0.0.1");
             node.clientUnpause();
             assertThat(redis.opsForValue().increment("sales")).isEqualTo(2);
-            if (client.equals("lettuce")) {
-                assertThat(context.getBean(OwnNettyCustomizer.class).channels).hasPositiveValue();
+            assertThat(channels).hasPositiveValue();
+            if (client == Client.LETTUCE) {
                 assertThat(context.getBean(ClientResources.class)
                                 .reconnectDelay()
                                 .createDelay(100))
@@ -88,7 +80,7 @@ class LostAddressTest {
 
     @Test
     void shouldCloseTheIdleConnectionsOfJedisWhenTheAddressIsLost() {
-        try (ConfigurableApplicationContext context = application("jedis").run();
+        try (ConfigurableApplicationContext context = application(Client.JEDIS).run();
                 Jedis node = new Jedis("127.0.0.1", port)) {
             StringRedisTemplate redis = context.getBean(StringRedisTemplate.class);
             assertThat(redis.opsForValue().increment("sales")).isEqualTo(1);
@@ -109,24 +101,58 @@ class LostAddressTest {
                 .map(line -> line.substring(0, line.indexOf(' ') + 1))
                 .toList();
         assertThat(ids).isNotEmpty();
-        context.getBean(AddressWatch.class).update(Set.of());
+        ReflectionTestUtils.invokeMethod(context.getBean("clusterjarEdgeAddressWatch"), "update", Set.of());
         await().atMost(PATIENCE)
                 .until(() ->
                         node.clientList().lines().noneMatch(line -> ids.stream().anyMatch(line::startsWith)));
     }
 
-    private SpringApplicationBuilder application(String client) {
-        SpringApplicationBuilder application = client.equals("redisson")
-                ? new SpringApplicationBuilder(WithRedisson.class)
-                : new SpringApplicationBuilder(WithSpringData.class, OwnNettyCustomizer.class)
-                        .properties("spring.data.redis.client-type=" + client);
-        return application
-                .sources(Formed.class)
-                .properties(
-                        "clusterjar.edge.directory=" + directory,
-                        "clusterjar.edge.port=" + port,
-                        "clusterjar.edge.peers=127.0.0.1:" + port,
-                        "spring.data.redis.timeout=1m",
-                        "spring.data.redis.lettuce.shutdown-timeout=1ms");
+    private static void awaitFormed(ConfigurableApplicationContext context) {
+        await().atMost(Duration.ofMinutes(1))
+                .until(context.getBean(EdgeRedis.class)::health, it -> it.isReady() && it.reasons().isEmpty());
+    }
+
+    private Application application(Client client) {
+        return new Application(client, ClassUtils.resolveClassName("io.clusterjar.spring.EdgeAutoConfiguration", null))
+                .property("clusterjar.edge.directory", directory)
+                .property("clusterjar.edge.port", port)
+                .property("clusterjar.edge.peers", "127.0.0.1:" + port)
+                .redis("timeout", "1m")
+                .with(context -> customize(context, client));
+    }
+
+    /** Jedis and Redisson connect when their bean is created, and fail if the site has not formed. */
+    private void customize(GenericApplicationContext context, Client client) {
+        switch (client) {
+            case LETTUCE ->
+                customize(
+                        context,
+                        Application.bootType("ClientResourcesBuilderCustomizer"),
+                        builder -> ((ClientResources.Builder) builder).nettyCustomizer(new NettyCustomizer() {
+                            @Override
+                            public void afterChannelInitialized(Channel channel) {
+                                channels.incrementAndGet();
+                            }
+                        }));
+            case JEDIS ->
+                customize(
+                        context,
+                        Application.bootType("JedisClientConfigurationBuilderCustomizer"),
+                        _ -> awaitFormed(context));
+            case REDISSON ->
+                customize(context, RedissonAutoConfigurationCustomizer.class, config -> {
+                    awaitFormed(context);
+                    ((Config) config).setNettyHook(new DefaultNettyHook() {
+                        @Override
+                        public void afterChannelInitialization(Channel channel) {
+                            channels.incrementAndGet();
+                        }
+                    });
+                });
+        }
+    }
+
+    private static <T> void customize(GenericApplicationContext context, Class<T> type, Consumer<Object> change) {
+        context.registerBean(type, () -> type.cast(Application.implement(type, Map.of(), change)));
     }
 }
