@@ -38,10 +38,7 @@ final class AddressWatch implements DisposableBean {
 
     void start() {
         poll(); // before any client connects
-        Thread started = new Thread(this::run, "clusterjar-address-watch");
-        started.setDaemon(true);
-        started.start();
-        thread = started;
+        thread = Thread.ofPlatform().name("clusterjar-address-watch").daemon().start(this::run);
     }
 
     private void run() {

@@ -32,9 +32,7 @@ final class DeploymentPreloader {
                 && started.compareAndSet(false, true)) {
             Preload preload = new Preload(declared);
             pending.set(preload);
-            Thread thread = new Thread(preload, "clusterjar-head-start");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("clusterjar-head-start").daemon().start(preload);
         }
     }
 

@@ -3,7 +3,6 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DeploymentMode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
@@ -81,8 +80,8 @@ final class RedissonReadMode {
     }
 
     private String read(String location) {
-        try (InputStream file = context.getResource(location).getInputStream()) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            return context.getResource(location).getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + PREFIX + "file=" + location, e);
         }

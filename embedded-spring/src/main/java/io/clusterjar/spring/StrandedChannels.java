@@ -32,7 +32,7 @@ final class StrandedChannels {
     /** Watches a channel until it closes. */
     void add(Channel channel) {
         channels.add(channel);
-        var unused = channel.closeFuture().addListener(_ -> channels.remove(channel));
+        var _ = channel.closeFuture().addListener(_ -> channels.remove(channel));
     }
 
     private void onLost(Set<InetAddress> lost) {
@@ -54,7 +54,7 @@ final class StrandedChannels {
                 + " address " + lost.getHostAddress() + ". The command may or may not have been executed";
         List<Consumer<String>> sent = sentCommands.apply(channel);
         channel.config().setOption(ChannelOption.SO_LINGER, 0); // discards unsent bytes, in case the address returns
-        var unused = channel.pipeline().firstContext().close(); // skips TLS, which would wait to send its alert
+        var _ = channel.pipeline().firstContext().close(); // skips TLS, which would wait to send its alert
         sent.forEach(command -> command.accept(message)); // last, because their callbacks can send commands
     }
 }

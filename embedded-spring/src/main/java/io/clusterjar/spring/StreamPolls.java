@@ -34,8 +34,8 @@ final class StreamPolls implements RedisConnectionFactory {
     private final Map<Task, StreamListenerTask> listeners = new LinkedHashMap<>();
     private volatile boolean intercepts;
 
-    @SuppressWarnings("ThreadLocalUsage") // It has a value only during a read.
-    private final ThreadLocal<Boolean> connects = new ThreadLocal<>();
+    /** Bound during a read that needs a real connection. */
+    private final ScopedValue<Boolean> connects = ScopedValue.newInstance();
 
     private StreamPolls(Reflected container) {
         this.container = container;
@@ -117,17 +117,12 @@ final class StreamPolls implements RedisConnectionFactory {
 
     /** Runs a read of the container's template with a real connection. */
     <T> T connected(Supplier<T> read) {
-        connects.set(true);
-        try {
-            return read.get();
-        } finally {
-            connects.remove();
-        }
+        return ScopedValue.where(connects, true).call(read::get);
     }
 
     @Override
     public RedisConnection getConnection() {
-        if (connects.get() != null || !runIfSupported(this::recordTasks) || !intercepts) {
+        if (connects.isBound() || !runIfSupported(this::recordTasks) || !intercepts) {
             return factory.getConnection();
         }
         return (RedisConnection) Proxy.newProxyInstance(
