@@ -3,13 +3,11 @@ package io.clusterjar.junit5;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.frameworks.DeploymentMode;
-import io.clusterjar.frameworks.Loggers;
 import io.clusterjar.frameworks.SeedAddress;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -42,7 +40,14 @@ final class SpringCheck {
 
     /** Returns the lines for the report of a test that has failed in another way, or none. */
     static List<String> notes(ExtensionContext test, Throwable failure) {
-        return failure instanceof ExtensionConfigurationException ? List.of() : problem(test, false);
+        if (failure instanceof ExtensionConfigurationException) {
+            return List.of();
+        }
+        try {
+            return problem(test, false);
+        } catch (ExtensionConfigurationException e) { // It must not replace the test's own failure.
+            return List.of(String.valueOf(e.getMessage()));
+        }
     }
 
     private static void fail(List<String> lines) {
@@ -51,6 +56,7 @@ final class SpringCheck {
         }
     }
 
+    /** Throws if the check cannot be made, because a test that passes may then have used another server. */
     private static List<String> problem(ExtensionContext test, boolean isBeforeTest) {
         SpringContext spring = SpringContext.of(test);
         if (spring == null || SimulatedClusterExtension.isSimulated(test)) {
@@ -62,9 +68,11 @@ final class SpringCheck {
                     .filter(holder -> !holder.mayBeKnownOutsideTests() || !(isBeforeTest || hasRequests(test, holder)))
                     .map(holder -> describe(test, holder, spring.clientsOfOtherServers(deployments(test))))
                     .orElse(List.of());
-        } catch (RuntimeException | LinkageError e) { // An unknown version of Spring must not fail the test.
-            Loggers.of("io.clusterjar.junit5").log(Level.DEBUG, "Cannot check whether Spring uses the deployment", e);
-            return List.of();
+        } catch (RuntimeException | LinkageError e) {
+            throw new ExtensionConfigurationException(
+                    "Cannot check whether Spring uses the deployment: " + e + ". Correct the cause, or use only an"
+                            + " annotation of clusterjar-spring, such as @EmbeddedRedisCluster, on the test class",
+                    e);
         }
     }
 
@@ -86,15 +94,15 @@ final class SpringCheck {
     }
 
     private static List<String> describe(
-            ExtensionContext test, DeploymentHolder holder, Map<String, List<SeedAddress>> clients) {
+            ExtensionContext test, DeploymentHolder holder, SequencedMap<String, List<SeedAddress>> clients) {
         if (clients.isEmpty()) {
             return List.of();
         }
-        String bean = clients.keySet().iterator().next();
+        Map.Entry<String, List<SeedAddress>> first = clients.firstEntry();
         return List.of(
                 DeploymentAnnotations.find(test).orElseThrow().request()
-                        + " does not configure Spring, so the bean '" + bean + "' uses "
-                        + SeedAddress.join(", ", Objects.requireNonNull(clients.get(bean))) + " instead.",
+                        + " does not configure Spring, so the bean '" + first.getKey() + "' uses "
+                        + SeedAddress.join(", ", first.getValue()) + " instead.",
                 "Use only " + springAnnotation(holder) + " of clusterjar-spring on the test class.",
                 "If the application is meant to use another server, set " + SpringContext.EXTERNAL_CLIENTS + "="
                         + String.join(",", clients.keySet()));

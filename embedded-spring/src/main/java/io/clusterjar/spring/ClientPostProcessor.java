@@ -1,14 +1,15 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -19,7 +20,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Redirects the auto-configured connection factory to the deployment, and fails the context if the main connection
- * factory, template or Redisson client uses another server. Connection factories are handled before they connect.
+ * factory, template or Redisson client uses another server, or if a client of the deployment is too old. Connection
+ * factories are handled before they connect.
  */
 final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
     static final String FACTORY_TYPE = "org.springframework.data.redis.connection.RedisConnectionFactory";
@@ -28,7 +30,6 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
     private static final String EXTERNAL_CLIENTS = "clusterjar.external-clients";
 
     static final String REDISSON = "org.redisson.Redisson";
-    static final String REDISSON_FACTORY = "org.redisson.spring.data.connection.RedissonConnectionFactory";
 
     private final @Nullable Class<?> propertiesType = BootTypes.properties();
     private final @Nullable Class<?> factoryType = OptionalTypes.find(FACTORY_TYPE);
@@ -83,11 +84,11 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
             templates.addFactory(bean, name);
             // The factory of Redisson's starter wraps a client bean, which has been checked under its own name.
             if (!isDefinedIn("org.redisson.", name)) {
-                requireDeployment(factoryType, name, addressesOfFactory(bean));
+                requireDeployment(factoryType, name, bean);
             }
         } else if (redissonType != null && bean.getClass().getName().equals(REDISSON)) {
             try {
-                requireDeployment(redissonType, name, addressesOfRedisson(bean));
+                requireDeployment(redissonType, name, bean);
             } catch (IllegalStateException e) {
                 // Spring does not destroy a bean that failed, and the client has threads.
                 ReflectionUtils.invokeMethod(ClassUtils.getMethod(redissonType, "shutdown"), bean);
@@ -106,15 +107,19 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
         }
         Object factory = templates.inlineFactoryOf(bean, type);
         if (factory != null) {
-            requireDeployment(type, name, addressesOfFactory(factory));
+            requireDeployment(type, name, factory);
         }
     }
 
-    private void requireDeployment(Class<?> type, String beanName, List<SeedAddress> addresses) {
+    private void requireDeployment(Class<?> type, String beanName, Object client) {
+        List<SeedAddress> addresses = ClientAddresses.of(client);
         List<String> others = addresses.stream()
                 .filter(address -> !address.hasBelongedTo(deployment.get()))
                 .map(SeedAddress::address)
                 .toList();
+        if (others.size() < addresses.size()) { // A client of another server can have any version.
+            Objects.requireNonNull(ClientAddresses.libraryOf(client)).requireSupported(client.getClass());
+        }
         String name =
                 ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
         if (others.isEmpty() || !mainClients.addForeign(type, name) || isExternal(name)) {
@@ -139,28 +144,6 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
             }
         }
         return false;
-    }
-
-    /** Returns no address for a mock or an unknown implementation. */
-    private List<SeedAddress> addressesOfFactory(Object factory) {
-        if (factory.getClass().getName().equals(REDISSON_FACTORY)) {
-            // It has either a configuration or a client.
-            Object config = new DirectFieldAccessor(factory).getPropertyValue("config");
-            Object client = new DirectFieldAccessor(factory).getPropertyValue("redisson");
-            if (config != null) {
-                return new RedissonConfig(config).addresses();
-            }
-            return client != null && client.getClass().getName().equals(REDISSON)
-                    ? addressesOfRedisson(client)
-                    : List.of();
-        }
-        ConnectionFactoryConfig config = ConnectionFactoryConfig.of(factory);
-        return config == null ? List.of() : config.addresses();
-    }
-
-    static List<SeedAddress> addressesOfRedisson(Object client) {
-        Object config = new DirectFieldAccessor(client).getPropertyValue("config");
-        return config == null ? List.of() : new RedissonConfig(config).addresses();
     }
 
     private boolean isDefinedIn(String packagePrefix, String name) {

@@ -1,11 +1,11 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.lettuce.core.resource.ClientResources;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -92,7 +92,7 @@ final class ClockBeans {
         }
 
         private boolean usesDeployment(LettuceConnectionFactory factory) {
-            return Objects.requireNonNull(ConnectionFactoryConfig.of(factory)).addresses().stream()
+            return ClientAddresses.of(factory).stream()
                     .anyMatch(address -> address.belongsTo(deployment.get()));
         }
 

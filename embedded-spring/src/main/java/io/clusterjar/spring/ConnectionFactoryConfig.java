@@ -1,9 +1,11 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.RedisLibrary;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.Reflected;
 import java.util.Collection;
@@ -21,8 +23,6 @@ import org.springframework.data.redis.connection.RedisConfiguration.SentinelConf
 import org.springframework.data.redis.connection.RedisConfiguration.StaticMasterReplicaConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration.WithAuthentication;
 import org.springframework.data.redis.connection.RedisConfiguration.WithDatabaseIndex;
-import org.springframework.data.redis.connection.RedisConfiguration.WithDomainSocket;
-import org.springframework.data.redis.connection.RedisConfiguration.WithHostAndPort;
 import org.springframework.data.redis.connection.RedisNode;
 import org.springframework.data.redis.connection.RedisPassword;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
@@ -30,14 +30,11 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfiguration;
 
 /**
- * The server configuration of a Lettuce or Jedis connection factory that has not started yet. It accesses the factory's
- * fields, which are the same from Spring Data Redis 2.7, because no method replaces the configuration. The application's
- * configuration beans are never changed, because a further factory may use them.
+ * The server configuration of a Lettuce or Jedis connection factory that has not started yet. It writes the factory's
+ * fields, because no method replaces the configuration. The application's configuration beans are never changed, because
+ * a further factory may use them.
  */
 final class ConnectionFactoryConfig {
-    private static final String LETTUCE = "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory";
-    private static final String JEDIS = "org.springframework.data.redis.connection.jedis.JedisConnectionFactory";
-
     private final DirectFieldAccessor fields;
     private final RedisConfiguration current;
     private final boolean lettuce;
@@ -50,23 +47,12 @@ final class ConnectionFactoryConfig {
 
     /** Returns null for a mock, a proxy or another implementation. */
     static @Nullable ConnectionFactoryConfig of(Object factory) {
-        for (Class<?> type = factory.getClass(); type != null; type = type.getSuperclass()) {
-            if (type.getName().equals(LETTUCE) || type.getName().equals(JEDIS)) {
-                DirectFieldAccessor fields = new DirectFieldAccessor(factory);
-                Object configured = fields.getPropertyValue("configuration");
-                return (configured == null ? fields.getPropertyValue("standaloneConfig") : configured)
-                                instanceof RedisConfiguration current
-                        ? new ConnectionFactoryConfig(
-                                fields, current, type.getName().equals(LETTUCE))
-                        : null;
-            }
-        }
-        return null;
-    }
-
-    /** Returns the addresses that the factory connects to first. A Unix socket has port 0. */
-    List<SeedAddress> addresses() {
-        return addressesOf(current);
+        return ClientAddresses.serversOf(factory) instanceof RedisConfiguration current
+                ? new ConnectionFactoryConfig(
+                        new DirectFieldAccessor(factory),
+                        current,
+                        ClientAddresses.libraryOf(factory) == RedisLibrary.LETTUCE)
+                : null;
     }
 
     /** Makes the factory use the deployment. A configuration that already names the deployment is kept. */
@@ -111,32 +97,8 @@ final class ConnectionFactoryConfig {
     }
 
     private static boolean reaches(RedisConfiguration configuration, RedisDeployment deployment) {
-        List<SeedAddress> addresses = addressesOf(configuration);
+        List<SeedAddress> addresses = ClientAddresses.ofServers(configuration);
         return !addresses.isEmpty() && addresses.stream().allMatch(address -> address.belongsTo(deployment));
-    }
-
-    private static List<SeedAddress> addressesOf(RedisConfiguration configuration) {
-        if (configuration instanceof SentinelConfiguration sentinel) {
-            return addressesOf(sentinel.getSentinels());
-        } else if (configuration instanceof ClusterConfiguration cluster) {
-            return addressesOf(cluster.getClusterNodes());
-        } else if (configuration instanceof StaticMasterReplicaConfiguration group) {
-            return group.getNodes().stream()
-                    .map(node -> new SeedAddress(node.getHostName(), node.getPort()))
-                    .toList();
-        } else if (configuration instanceof WithHostAndPort server) {
-            return List.of(new SeedAddress(server.getHostName(), server.getPort()));
-        } else if (configuration instanceof WithDomainSocket socket) {
-            return List.of(new SeedAddress(socket.getSocket(), 0));
-        }
-        return List.of();
-    }
-
-    private static List<SeedAddress> addressesOf(Collection<RedisNode> nodes) {
-        return nodes.stream()
-                .map(node ->
-                        new SeedAddress(String.valueOf(node.getHost()), Objects.requireNonNullElse(node.getPort(), 0)))
-                .toList();
     }
 
     private static ClientLogin loginOf(RedisConfiguration configuration) {

@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.JedisRecovery;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
@@ -41,14 +42,7 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
      */
     static boolean hasOtherAddress(Object factory, RedisDeployment deployment) {
         Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(factory), factory);
-        ConnectionFactoryConfig config = ConnectionFactoryConfig.of(target);
-        List<SeedAddress> addresses = config == null ? List.of() : config.addresses();
-        if (target.getClass().getName().equals(ClientPostProcessor.REDISSON_FACTORY)) {
-            Reflected client = new Reflected(target).field("redisson");
-            addresses = client.isA("Redisson")
-                    ? ClientPostProcessor.addressesOfRedisson(client.as(Object.class))
-                    : addresses;
-        }
+        List<SeedAddress> addresses = ClientAddresses.of(target);
         return !addresses.isEmpty() && addresses.stream().noneMatch(it -> it.hasBelongedTo(deployment));
     }
 

@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.lettuce.core.RedisCommandExecutionException;
@@ -46,13 +47,13 @@ final class FailoverAdvice {
             List<LettuceFactory> factories = LettuceFactory.allIn(context);
             boolean isOnlySuspect = isUnanswered && factories.size() == 1;
             for (LettuceFactory factory : factories) {
-                if (deployment instanceof EmbeddedCluster cluster) {
-                    ClusterAdvice.inspect(factory, cluster, hasTimedOut, isOnlySuspect)
-                            .ifPresent(findings::add);
-                } else if (deployment instanceof EmbeddedSentinel sentinel) {
-                    SentinelAdvice.inspect(factory, sentinel, isUnanswered, isOnlySuspect)
-                            .ifPresent(findings::add);
-                }
+                Optional<Finding> finding = switch (deployment) {
+                    case EmbeddedCluster cluster -> ClusterAdvice.inspect(factory, cluster, hasTimedOut, isOnlySuspect);
+                    case EmbeddedSentinel sentinel ->
+                        SentinelAdvice.inspect(factory, sentinel, isUnanswered, isOnlySuspect);
+                    case EmbeddedRedis _ -> Optional.empty();
+                };
+                finding.ifPresent(findings::add);
             }
             if (!isUnanswered || findings.stream().anyMatch(it -> !it.remedies.isEmpty())) {
                 findings.removeIf(it -> it.remedies.isEmpty()); // The failure is probably not theirs.

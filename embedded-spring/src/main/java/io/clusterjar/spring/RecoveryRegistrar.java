@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.RedissonRecovery;
@@ -95,7 +96,7 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
 
     private @Nullable RecoverableClient recoveryOf(Object object) {
         if (object.getClass().getName().equals(ClientPostProcessor.REDISSON)) {
-            return ClientPostProcessor.addressesOfRedisson(object).stream().anyMatch(it -> it.belongsTo(deployment))
+            return ClientAddresses.of(object).stream().anyMatch(it -> it.belongsTo(deployment))
                     ? new RedissonRecovery(object, deployment)
                     : null;
         }
@@ -144,9 +145,8 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
             if (Templates.typeOf(object) != null || object instanceof RedisMessageListenerContainer) {
                 return new Reflected(object).field("connectionFactory").value();
             }
-            return object.getClass().getName().equals(ClientPostProcessor.REDISSON_FACTORY)
-                    ? new Reflected(object).field("redisson").value()
-                    : null;
+            Object held = ClientAddresses.unwrap(object);
+            return held == object ? null : held;
         }
 
         static @Nullable RecoverableClient recoveryOf(

@@ -2,19 +2,18 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.ClientAddresses;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.LoadedNames;
+import io.clusterjar.frameworks.RedisLibrary;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.DirectFieldAccessor;
@@ -29,22 +28,20 @@ final class RedissonConfig {
     /** The interface through which Redisson's starter passes its configuration. */
     static final String CUSTOMIZER = "org.redisson.spring.starter.RedissonAutoConfigurationCustomizer";
 
-    private static final Pattern ADDRESS = Pattern.compile("(?:\\w+://)?(?:.*@)?\\[?(.*?)]?:(\\d{1,5})(?:/.*)?");
-
     /** Redisson's kinds of server configuration. */
     private enum Mode {
         SINGLE("singleServerConfig", "address"),
         CLUSTER("clusterServersConfig", "nodeAddresses"),
         SENTINEL("sentinelServersConfig", "sentinelAddresses"),
         REPLICATED("replicatedServersConfig", "nodeAddresses"),
-        MASTER_SLAVE("masterSlaveServersConfig", "masterAddress", "slaveAddresses");
+        MASTER_SLAVE("masterSlaveServersConfig", "masterAddress");
 
         private final String field;
-        private final List<String> addressFields;
+        private final String addressField;
 
-        Mode(String field, String... addressFields) {
+        Mode(String field, String addressField) {
             this.field = field;
-            this.addressFields = List.of(addressFields);
+            this.addressField = addressField;
         }
     }
 
@@ -54,17 +51,14 @@ final class RedissonConfig {
         this.config = new DirectFieldAccessor(config);
     }
 
-    /** Returns the addresses that the client connects to first. An address without a port has port 0. */
-    List<SeedAddress> addresses() {
-        return urls().stream().map(RedissonConfig::parse).toList();
-    }
-
     /** Makes the client use the deployment. Addresses that already name the deployment are kept. */
     void redirectTo(RedisDeployment deployment, Environment environment) {
+        RedisLibrary.REDISSON.requireSupported(config.getWrappedClass());
         ConnectionInfo info = ConnectionInfo.of(deployment);
         Mode own = mode();
-        ClientCredentials inUrl = urls().isEmpty() ? null : ClientLogin.userIn(urls().getFirst());
-        List<SeedAddress> addresses = addresses();
+        List<String> urls = ClientAddresses.redissonUrls(config.getWrappedInstance());
+        ClientCredentials inUrl = urls.isEmpty() ? null : ClientLogin.userIn(urls.getFirst());
+        List<SeedAddress> addresses = ClientAddresses.ofRedissonConfig(config.getWrappedInstance());
         boolean reaches = !addresses.isEmpty() && addresses.stream().allMatch(it -> it.belongsTo(deployment));
         Mode mode = own != null && reaches ? own : modeFor(info, own);
         if (mode != own) {
@@ -134,7 +128,7 @@ final class RedissonConfig {
                 .map(it -> scheme + (it.host().contains(":") ? "[" + it.host() + "]" : it.host()) + ":" + it.port())
                 .toList();
         boolean masterFirst = mode == Mode.SINGLE || mode == Mode.MASTER_SLAVE;
-        servers.setPropertyValue(mode.addressFields.getFirst(), masterFirst ? urls.getFirst() : new ArrayList<>(urls));
+        servers.setPropertyValue(mode.addressField, masterFirst ? urls.getFirst() : new ArrayList<>(urls));
         if (mode == Mode.MASTER_SLAVE) {
             servers.setPropertyValue("slaveAddresses", new LinkedHashSet<>(urls.subList(1, urls.size())));
         }
@@ -201,29 +195,5 @@ final class RedissonConfig {
 
     private DirectFieldAccessor servers(Mode mode) {
         return new DirectFieldAccessor(Objects.requireNonNull(config.getPropertyValue(mode.field)));
-    }
-
-    private List<String> urls() {
-        Mode mode = mode();
-        List<String> urls = new ArrayList<>();
-        if (mode == null) {
-            return urls;
-        }
-        for (String field : mode.addressFields) {
-            Object value = servers(mode).getPropertyValue(field);
-            if (value instanceof Collection<?> many) {
-                many.forEach(url -> urls.add(url.toString()));
-            } else if (value != null) {
-                urls.add(value.toString());
-            }
-        }
-        return urls;
-    }
-
-    private static SeedAddress parse(String url) {
-        Matcher parts = ADDRESS.matcher(url);
-        return parts.matches()
-                ? new SeedAddress(parts.group(1), Integer.parseInt(parts.group(2)))
-                : new SeedAddress(url.replaceFirst("//.*@", "//"), 0);
     }
 }

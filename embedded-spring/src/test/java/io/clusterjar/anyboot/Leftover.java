@@ -71,19 +71,24 @@ enum Leftover {
     }
 
     private static void moveAway(RedisDeployment redis, String key, ClusterNode master) {
-        if (redis instanceof EmbeddedCluster cluster) {
-            cluster.reshard(key)
-                    .to(cluster.masters().stream()
-                            .filter(other -> !other.equals(master))
-                            .findFirst()
-                            .orElseThrow());
-        } else if (redis instanceof EmbeddedSentinel sentinels) {
-            redis.await()
-                    .fastForward()
-                    .untilAsserted(() -> sentinels.sentinel(0).execute("SENTINEL", "FAILOVER", "mymaster"));
-            redis.await().fastForward().masterOf("mymaster").isNot(master);
-        } else if (redis instanceof EmbeddedRedis server && server.hasManagedFailover()) {
-            server.failover();
+        switch (redis) {
+            case EmbeddedCluster cluster ->
+                cluster.reshard(key)
+                        .to(cluster.masters().stream()
+                                .filter(other -> !other.equals(master))
+                                .findFirst()
+                                .orElseThrow());
+            case EmbeddedSentinel sentinels -> {
+                redis.await()
+                        .fastForward()
+                        .untilAsserted(() -> sentinels.sentinel(0).execute("SENTINEL", "FAILOVER", "mymaster"));
+                redis.await().fastForward().masterOf("mymaster").isNot(master);
+            }
+            case EmbeddedRedis server -> {
+                if (server.hasManagedFailover()) {
+                    server.failover();
+                }
+            }
         }
     }
 }

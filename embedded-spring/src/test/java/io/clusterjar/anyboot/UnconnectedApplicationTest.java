@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,20 +30,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.spring.data.connection.RedissonConnectionFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.objenesis.ObjenesisStd;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.test.context.support.DirtiesContextTestExecutionListener;
 import redis.clients.jedis.Jedis;
 
 /** A JUnit annotation on a Spring test. The factories that have another address never connect. */
@@ -78,6 +85,52 @@ class UnconnectedApplicationTest {
         }
     }
 
+    static class FactorySubclass {
+        @Bean
+        LettuceConnectionFactory factory() {
+            return new LettuceConnectionFactory(HOST, 1) {};
+        }
+    }
+
+    static class MasterReplicaFactory {
+        @Bean
+        LettuceConnectionFactory factory() {
+            return new LettuceConnectionFactory(new RedisStaticMasterReplicaConfiguration(HOST, 1));
+        }
+    }
+
+    static class NeverStarted extends LettuceConnectionFactory {
+        NeverStarted(RedisStandaloneConfiguration servers) {
+            super(servers);
+        }
+
+        @Override
+        public boolean isAutoStartup() {
+            return false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return false;
+        }
+    }
+
+    static class Mocks {
+        @Bean
+        static BeanFactoryPostProcessor mocks() {
+            return beans -> {
+                Stream.of(NeverStarted.class, Redisson.class, RedissonConnectionFactory.class)
+                        .forEach(type -> beans.registerSingleton(type.getName(), mock(type)));
+                beans.registerSingleton("factory", new NeverStarted(mock(RedisStandaloneConfiguration.class)));
+            };
+        }
+
+        /** Like a mock of the class, the instance has null in all fields. */
+        private static <T> T mock(Class<T> type) {
+            return new ObjenesisStd().newInstance(type);
+        }
+    }
+
     static class OnPort {
         @Bean
         LettuceConnectionFactory factory(@Value("${cache.port}") int port) {
@@ -91,6 +144,13 @@ class UnconnectedApplicationTest {
             Config config = new Config();
             config.useSingleServer().setAddress("redis://" + HOST + ":" + port);
             return Redisson.create(config);
+        }
+    }
+
+    static class RedissonAndItsFactory extends RedissonOnPort {
+        @Bean
+        RedissonConnectionFactory factory(RedissonClient redisson) {
+            return new RedissonConnectionFactory(redisson);
         }
     }
 
@@ -145,6 +205,49 @@ class UnconnectedApplicationTest {
     @DirtiesContext
     @SpringJUnitConfig(RedissonOnPort.class)
     static class WithRedisson extends Case {}
+
+    @RedisStandalone
+    @DirtiesContext
+    @SpringJUnitConfig(RedissonAndItsFactory.class)
+    @TestPropertySource(properties = "clusterjar.external-clients=redisson")
+    static class WithExternalRedisson extends Case {}
+
+    @SpringJUnitConfig(FactorySubclass.class)
+    @RedisStandalone
+    static class Subclassed extends Case {}
+
+    @SpringJUnitConfig(MasterReplicaFactory.class)
+    @RedisStandalone
+    static class StaticMasterReplica extends Case {}
+
+    @TestPropertySource(properties = "clusterjar.external-clients=${undefined}")
+    static class CannotBeChecked extends Unconnected {
+        @Test
+        void test() {}
+    }
+
+    static class CannotBeCheckedAndFails extends CannotBeChecked {
+        @BeforeEach
+        void setUp() {
+            throw new IllegalStateException("no connection");
+        }
+    }
+
+    @SpringJUnitConfig(Mocks.class)
+    @RedisStandalone
+    static class Mocked extends Case {}
+
+    /** Some of Spring's default listeners fail a test that closes its context. */
+    @SpringJUnitConfig(LazyBean.class)
+    @TestExecutionListeners(DirtiesContextTestExecutionListener.class)
+    @DirtiesContext
+    @RedisStandalone
+    static class ClosesItsContext {
+        @Test
+        void test(ConfigurableApplicationContext context) {
+            context.close();
+        }
+    }
 
     static class Fails extends Unconnected {
         @Test
@@ -285,7 +388,9 @@ class UnconnectedApplicationTest {
         "BothAnnotations, Standalone, 2",
         "AddressKnownEarly, Standalone, 2",
         "Customized, Standalone, 1",
-        "NeverRuns, Standalone, 1"
+        "NeverRuns, Standalone, 1",
+        "Subclassed, Standalone, 2",
+        "StaticMasterReplica, Standalone, 2"
     })
     void shouldFailWhenTheApplicationUsesAnotherServer(String name, String topology, int tests) throws Exception {
         assertThat(Cases.failures(Class.forName(getClass().getName() + "$" + name)))
@@ -297,16 +402,42 @@ class UnconnectedApplicationTest {
 
     @Test
     @Tag("slow")
-    void shouldFailWhenRedissonUsesAnotherServer() {
+    void shouldFailWhenRedissonUsesAnotherServerUnlessItIsListed() {
         try (EmbeddedRedis other = EmbeddedRedis.builder().start()) {
             System.setProperty("cache.port", String.valueOf(other.port()));
             assertThat(Cases.failures(WithRedisson.class))
                     .hasSize(2)
                     .allSatisfy(it -> assertThat(it)
                             .hasMessageContainingAll("'redisson' uses " + HOST + ":" + other.port(), "@EmbeddedRedis"));
+            assertThat(Cases.failures(WithExternalRedisson.class)).isEmpty();
         } finally {
             System.clearProperty("cache.port");
         }
+    }
+
+    @Test
+    void shouldFailWithTheCauseWhenTheCheckCannotBeMade() {
+        assertThat(Cases.failures(CannotBeChecked.class))
+                .singleElement()
+                .satisfies(it -> assertThat(it)
+                        .hasMessageContaining("Cannot check whether Spring uses the deployment")
+                        .cause()
+                        .hasMessageContaining("placeholder 'undefined'"));
+    }
+
+    @Test
+    void shouldKeepTheFailureOfATestWhenTheCheckCannotBeMade() {
+        assertThat(Cases.failures(CannotBeCheckedAndFails.class))
+                .singleElement()
+                .satisfies(it -> assertThat(it)
+                        .hasMessage("no connection")
+                        .hasStackTraceContaining("Cannot check whether Spring uses the deployment"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Mocked.class, ClosesItsContext.class})
+    void shouldPassWhenNoClientCanConnect(Class<?> type) {
+        assertThat(Cases.failures(type)).isEmpty();
     }
 
     @ParameterizedTest
