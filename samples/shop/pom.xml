@@ -17,6 +17,7 @@
   <description>A Spring Boot service on a Redis Cluster, and its tests.</description>
 
   <properties>
+    <java.version>25</java.version>
     <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
     <!-- Optional: short test runs are faster with these options. -->
     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
@@ -52,15 +53,38 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>required-tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <!-- Optional: adds the Kotlin test, whose compiler is slow to start, and a second run with Spring Boot 3. -->
+    <!-- Optional: adds the Kotlin test, whose compiler is slow to start. -->
     <profile>
       <id>slow</id>
-      <properties>
-        <kotlin.version>2.3.0</kotlin.version>
-        <spring-boot.older.version>3.5.16</spring-boot.older.version>
-        <spring.older.version>6.2.19</spring.older.version>
-      </properties>
       <dependencies>
         <dependency>
           <groupId>org.jetbrains.kotlin</groupId>
@@ -91,6 +115,18 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Optional: runs the tests again with Spring Boot 3. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <spring-boot.older.version>3.5.16</spring-boot.older.version>
+        <spring.older.version>6.2.19</spring.older.version>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>

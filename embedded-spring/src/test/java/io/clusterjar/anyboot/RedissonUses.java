@@ -80,7 +80,7 @@ public final class RedissonUses implements AutoCloseable {
     static void runBatch(RedissonClient client, BatchOptions options, String... keys) {
         RBatch batch = client.createBatch(options);
         for (String key : keys) {
-            var unused = batch.getAtomicLong(key).compareAndSetAsync(0, 7);
+            var _ = batch.getAtomicLong(key).compareAndSetAsync(0, 7);
         }
         batch.execute();
         assertThat(keys).allMatch(key -> client.getAtomicLong(key).getAndDelete() == 7);
@@ -214,12 +214,12 @@ public final class RedissonUses implements AutoCloseable {
                 () -> runBatch(client, BatchOptions.defaults().skipResult(), "a", "b", "c"));
         add("reactive batch", List.of(true), () -> {
             var batch = client.reactive().createBatch();
-            var unused = batch.getAtomicLong("k").compareAndSet(0, 1);
+            var _ = batch.getAtomicLong("k").compareAndSet(0, 1);
             return batch.execute().block().getResponses();
         });
         add("Rx batch", List.of(true), () -> {
             var batch = client.rxJava().createBatch();
-            var unused = batch.getAtomicLong("k").compareAndSet(0, 1);
+            var _ = batch.getAtomicLong("k").compareAndSet(0, 1);
             return batch.execute().blockingGet().getResponses();
         });
         add("transaction", "v", () -> {
@@ -257,7 +257,7 @@ public final class RedissonUses implements AutoCloseable {
         add("executor", true, () -> executor.hasTask(executor.submit(new Task()).getTaskId()));
         if (!client.getConfig().isClusterConfig()) { // Redisson 4.7 sends keys of two slots, and gets CROSSSLOT.
             add("executor with several tasks", 2, () -> {
-                var unused = executor.submit(new Task(), new Task());
+                var _ = executor.submit(new Task(), new Task());
                 return executor.getTaskCount();
             });
         }

@@ -265,7 +265,7 @@ record SpringCombination(
             GenericApplicationContext context, String name, Class<T> builder, UnaryOperator<T> change) {
         context.getBeanFactory()
                 .registerSingleton(name, Application.implement(Application.bootType(name), Map.of(), it -> {
-                    var unused = change.apply(builder.cast(it));
+                    var _ = change.apply(builder.cast(it));
                 }));
     }
 }

@@ -31,7 +31,7 @@ final class TcpProxy implements AutoCloseable {
 
     /** A task ends with an exception when one of its sockets closes. */
     private void start(Callable<Long> task) {
-        var unused = threads.submit(task);
+        var _ = threads.submit(task);
     }
 
     private static long copy(Socket from, Socket to) throws IOException {

@@ -358,7 +358,7 @@ class UnchangedApplicationTest {
                 .numberCommands();
         byte[] key = {'k'};
         redis.node(0).crash();
-        var unused = commands.incr(ByteBuffer.wrap(key)).toFuture();
+        var _ = commands.incr(ByteBuffer.wrap(key)).toFuture();
 
         cleanUp();
 

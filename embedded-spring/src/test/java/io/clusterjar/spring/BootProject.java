@@ -2,8 +2,11 @@ package io.clusterjar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.FreePorts;
+import io.clusterjar.testing.Tier;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -39,6 +42,13 @@ record BootProject(Path directory) {
                     try (FileSystem library = FileSystems.newFileSystem(source)) {
                         copy(library.getPath("/"), jar.getPath("/"));
                     }
+                }
+            }
+            for (Class<?> fixture : List.of(FreePorts.class, Tier.class)) {
+                Path target = jar.getPath(fixture.getName().replace('.', '/') + ".class");
+                Files.createDirectories(target.getParent());
+                try (InputStream in = fixture.getResourceAsStream(fixture.getSimpleName() + ".class")) {
+                    Files.copy(in, target);
                 }
             }
             Files.deleteIfExists(jar.getPath("module-info.class"));

@@ -1,20 +1,19 @@
-package io.clusterjar.anyboot;
+package com.example;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
 import java.lang.reflect.Method;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Test;
+import org.junit.Test;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
-import org.springframework.util.ClassUtils;
 
-/** Parallel tests that share a deployment, on a JUnit version that cannot lock it. */
-class OlderJUnitLockTest {
+/** Parallel tests that share a deployment, which JUnit 4 cannot lock. */
+public class ParallelTest {
     static class Empty {}
 
     @ContextConfiguration(classes = Empty.class)
@@ -27,10 +26,7 @@ class OlderJUnitLockTest {
     static class Resets extends Keeps {}
 
     @Test
-    void shouldDelayAResetUntilTheRunningTestEnds() throws Exception {
-        assumeFalse(
-                ClassUtils.isPresent("org.junit.jupiter.api.parallel.ResourceLocksProvider", null),
-                "applies only to older versions of JUnit");
+    public void shouldDelayAResetUntilTheRunningTestEnds() throws Exception {
         Method method = Keeps.class.getDeclaredMethod("test");
         TestContextManager running = new TestContextManager(Keeps.class);
         EmbeddedRedis redis = running.getTestContext().getApplicationContext().getBean(EmbeddedRedis.class);
@@ -51,10 +47,10 @@ class OlderJUnitLockTest {
                         "the other test to wait or end",
                         () -> reset.isDone() || other.getState() == Thread.State.TIMED_WAITING);
 
-        assertThat(reset).isNotDone();
-        assertThat(redis.node(0).execute("GET", "cart:42")).isEqualTo("book");
+        assertFalse(reset.isDone());
+        assertEquals("book", redis.node(0).execute("GET", "cart:42"));
         running.afterTestMethod(new Keeps(), method, null);
-        assertThat(reset.get()).isZero();
+        assertEquals(0, (long) reset.get());
         running.getTestContext().markApplicationContextDirty(null);
     }
 }
