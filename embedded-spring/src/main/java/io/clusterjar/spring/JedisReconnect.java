@@ -33,7 +33,7 @@ final class JedisReconnect implements BeanPostProcessor, PriorityOrdered {
         return bean;
     }
 
-    /** No method returns the client. Its field has another name, and can have another type, from Spring Data Redis 4.1. */
+    /** Reads the private client, whose field has another name and type from Spring Data Redis 4.1. */
     @SuppressWarnings("deprecation") // Spring Data Redis 3.5 and 4.0 use JedisCluster.
     private static void closeIdleConnections(JedisConnectionFactory factory) {
         Object client = new Reflected(factory).field("redisClient", "cluster").value();

@@ -3,6 +3,7 @@ package io.clusterjar.anyboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.spring.BetweenTests;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class IsolationTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
-    private static final int COMBINATIONS = Integer.getInteger("clusterjar.test.combinations", 8);
+    private static final int COMBINATIONS = Integer.getInteger("clusterjar.test.combinations", Tier.select(2, 4, 8));
     private static final int PAIRS = Integer.getInteger("clusterjar.test.pairs", 4);
     private static final Pattern SELECTED = Pattern.compile(System.getProperty("clusterjar.test.combination", ""));
 

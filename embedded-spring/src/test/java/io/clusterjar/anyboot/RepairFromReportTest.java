@@ -10,6 +10,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.anyboot.Application.Client;
 import io.clusterjar.anyboot.ReportedApplication.Cluster;
 import io.clusterjar.anyboot.ReportedApplication.Sentinel;
+import io.clusterjar.testing.Tier;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
@@ -85,19 +86,27 @@ class RepairFromReportTest {
     private final ExecutorService rows = Executors.newFixedThreadPool(12);
     private final ExecutorService commands = Executors.newCachedThreadPool();
 
-    private static List<Row> table() {
+    /** One row for each topology and each kind of advice. */
+    private static List<Row> mainRows() {
         return List.of(
                 new Row(Cluster.class, Fault.CRASH, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT, ADAPTIVE), List.of()),
+                new Row(Cluster.class, Fault.SCOPED_PAUSE, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(OWN_FACTORY, PERIOD), List.of(PERIOD, TIMEOUT)),
+                new Row(Sentinel.class, Fault.CRASH, List.of(), List.of()),
+                new Row(Sentinel.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, READ_FROM)),
+                new Row(Sentinel.class, Fault.SCOPED_POWER_LOSS, List.of(TIMEOUT), List.of(READ_FROM)));
+    }
+
+    private static List<Row> furtherRows() {
+        return List.of(
                 new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.CRASH, List.of(PERIOD), List.of(TIMEOUT)),
-                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT, ADAPTIVE), List.of()),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, ADAPTIVE), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, PERIOD), List.of()),
-                new Row(Cluster.class, Fault.SCOPED_PAUSE, List.of(), List.of(TIMEOUT, PERIOD)),
                 new Row(Cluster.class, Fault.SCOPED_ISOLATION, List.of(), List.of(TIMEOUT, PERIOD)),
-                new Row(Cluster.class, Fault.ISOLATION, List.of(OWN_FACTORY, PERIOD), List.of(PERIOD, TIMEOUT)),
                 new Row(Cluster.class, Fault.PAUSE, List.of(PERIOD), List.of(TIMEOUT)),
                 new Row(Cluster.class, Fault.PAUSE, List.of(ADAPTIVE), List.of(TIMEOUT, PERIOD)),
                 new Row(
@@ -105,19 +114,20 @@ class RepairFromReportTest {
                         Fault.PAUSE,
                         List.of("timeout=30s", "lettuce.cluster.refresh.period=5m"),
                         List.of(TIMEOUT, PERIOD)),
-                new Row(Sentinel.class, Fault.CRASH, List.of(), List.of()),
                 new Row(Sentinel.class, Fault.CRASH, List.of(TIMEOUT), List.of()),
                 new Row(Sentinel.class, Fault.CRASH, List.of(READ_FROM), List.of()),
-                new Row(Sentinel.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, READ_FROM)),
                 new Row(Sentinel.class, Fault.ISOLATION, List.of(READ_FROM), List.of()),
-                new Row(Sentinel.class, Fault.SCOPED_POWER_LOSS, List.of(TIMEOUT), List.of(READ_FROM)),
                 new Row(Sentinel.class, Fault.PAUSE, List.of(TIMEOUT), List.of(READ_FROM)));
     }
 
     @TestFactory
     List<DynamicTest> shouldRecoverWithWhatTheFirstReportNames() {
         List<DynamicTest> tests = new ArrayList<>();
-        for (Row row : table()) {
+        List<Row> table = new ArrayList<>(mainRows());
+        if (Tier.isLong()) {
+            table.addAll(furtherRows());
+        }
+        for (Row row : table) {
             Future<?> result = rows.submit(() -> repair(row));
             tests.add(dynamicTest(
                     row.toString(), () -> assertThat(result).as("%s", row).succeedsWithin(4, TimeUnit.MINUTES)));

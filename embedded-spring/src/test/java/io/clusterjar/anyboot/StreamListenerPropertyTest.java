@@ -6,6 +6,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.anyboot.IsolationTest.Topology;
 import io.clusterjar.anyboot.SpringCombination.Library;
 import io.clusterjar.spring.BetweenTests;
+import io.clusterjar.testing.Tier;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,7 +32,7 @@ class StreamListenerPropertyTest {
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", 8));
+        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", Tier.select(2, 4, 8)));
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import io.clusterjar.RequestPattern;
 import io.clusterjar.readme.ClientSetUp.Call;
 import io.clusterjar.readme.ClientSetUp.Client;
 import io.clusterjar.testing.Repository;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,13 @@ class ClientSetUpsTest {
     private ClusterNode master;
 
     static Stream<Arguments> failovers() {
+        if (!Tier.isLong()) { // A closed and a silent connection in each topology.
+            return Stream.of(
+                    Arguments.of(Topology.CLUSTER, Failure.CRASH),
+                    Arguments.of(Topology.CLUSTER, Failure.POWER_LOSS),
+                    Arguments.of(Topology.SENTINEL, Failure.CRASH_WHILE_PAUSED),
+                    Arguments.of(Topology.SENTINEL, Failure.ISOLATION));
+        }
         return Stream.of(Topology.values())
                 .flatMap(topology -> Stream.of(Failure.values()).map(failure -> Arguments.of(topology, failure)));
     }
