@@ -74,7 +74,9 @@ record SpringContext(Reflected manager) {
     private Reflected activeContext() {
         Reflected test = manager.call("getTestContext");
         try {
-            return test.call("hasApplicationContext").isTrue() ? test.call("getApplicationContext") : new Reflected(null);
+            return test.call("hasApplicationContext").isTrue()
+                    ? test.call("getApplicationContext")
+                    : new Reflected(null);
         } catch (IllegalStateException e) {
             // A closed context stays in Spring's cache, and only the message identifies this case.
             if (String.valueOf(e.getMessage()).contains("is not active")) {
@@ -88,7 +90,8 @@ record SpringContext(Reflected manager) {
     private static Map<String, Object> singletons(Reflected child) {
         Map<String, Object> beans = new LinkedHashMap<>();
         for (Reflected context = child;
-                context.isA("AbstractApplicationContext") && context.call("isActive").isTrue();
+                context.isA("AbstractApplicationContext")
+                        && context.call("isActive").isTrue();
                 context = context.call("getParent")) {
             Reflected factory = context.call("getBeanFactory");
             for (String name : factory.call("getSingletonNames").as(String[].class)) {

@@ -77,7 +77,8 @@ final class AnnotationCheck {
             return "@EmbeddedRedisChaos";
         }
         for (Class<?> type : withConfigurations(testClass)) {
-            if (!DeploymentAnnotation.findAll(type, TestContextAnnotationUtils::findMergedAnnotation).isEmpty()) {
+            if (!DeploymentAnnotation.findAll(type, TestContextAnnotationUtils::findMergedAnnotation)
+                    .isEmpty()) {
                 CleanupSettings settings = CleanupSettings.of(type);
                 if (settings.mode() != BetweenTests.KEEP) {
                     return "betweenTests = " + settings.mode();

@@ -30,7 +30,8 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
             ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
             if (cleanup != null) {
                 cleanup.beforeTest(test.getTestClass(), mode);
-            } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestContextAnnotationUtils::findMergedAnnotation)
+            } else if (!DeploymentAnnotation.findAll(
+                            test.getTestClass(), TestContextAnnotationUtils::findMergedAnnotation)
                     .isEmpty()) {
                 throw new IllegalStateException("The annotation on "
                         + test.getTestClass().getName()

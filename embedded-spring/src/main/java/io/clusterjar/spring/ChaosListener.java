@@ -30,7 +30,9 @@ final class ChaosListener implements TestExecutionListener, Ordered {
     /** Returns the annotation that applies to a test. */
     static @Nullable EmbeddedRedisChaos find(Class<?> testClass, Method method) {
         EmbeddedRedisChaos onMethod = AnnotatedElementUtils.findMergedAnnotation(method, EmbeddedRedisChaos.class);
-        return onMethod != null ? onMethod : TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedRedisChaos.class);
+        return onMethod != null
+                ? onMethod
+                : TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedRedisChaos.class);
     }
 
     @Override

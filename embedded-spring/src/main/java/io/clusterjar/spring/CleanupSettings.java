@@ -35,7 +35,8 @@ record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
     }
 
     static CleanupSettings of(Class<?> testClass) {
-        List<Annotation> found = DeploymentAnnotation.findAll(testClass, TestContextAnnotationUtils::findMergedAnnotation);
+        List<Annotation> found =
+                DeploymentAnnotation.findAll(testClass, TestContextAnnotationUtils::findMergedAnnotation);
         return found.isEmpty() ? NONE : of(found.getFirst());
     }
 

@@ -92,8 +92,7 @@ final class ClockBeans {
         }
 
         private boolean usesDeployment(LettuceConnectionFactory factory) {
-            return ClientAddresses.of(factory).stream()
-                    .anyMatch(address -> address.belongsTo(deployment.get()));
+            return ClientAddresses.of(factory).stream().anyMatch(address -> address.belongsTo(deployment.get()));
         }
 
         /** Registered before the factory, so shut down after it. */

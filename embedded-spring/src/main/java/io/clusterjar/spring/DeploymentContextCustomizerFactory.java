@@ -13,7 +13,8 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> configAttributes) {
         SpringVersions.onClassPath().requireSupported();
-        DeploymentAnnotation annotation = DeploymentAnnotation.find(testClass, TestContextAnnotationUtils::findMergedAnnotation);
+        DeploymentAnnotation annotation =
+                DeploymentAnnotation.find(testClass, TestContextAnnotationUtils::findMergedAnnotation);
         if (annotation == null) {
             return null;
         }

@@ -103,7 +103,8 @@ final class MessageListenerRecovery implements RecoverableClient {
         List<byte[]> patterns = topics("patternMapping");
         List<byte[]> channels = topics("channelMapping");
         AtomicBoolean confirmed = new AtomicBoolean();
-        String type = "org.springframework.data.redis.listener.SynchronizingMessageListener$SubscriptionSynchronization";
+        String type =
+                "org.springframework.data.redis.listener.SynchronizingMessageListener$SubscriptionSynchronization";
         subscriber.call("addSynchronization", subscriber.create(type, patterns, channels, (Runnable)
                 () -> confirmed.set(true)));
         try {

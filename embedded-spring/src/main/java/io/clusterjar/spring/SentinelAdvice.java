@@ -74,7 +74,8 @@ final class SentinelAdvice {
         List<String> lines = new ArrayList<>();
         if (!followsEvents(factory)) {
             lines.add("Lettuce queries the sentinels only when it reconnects, in production and with FAST_FAILOVER");
-            lines.add("Set " + ConnectionProperties.PREFIX + "lettuce.read-from=upstream, so that it follows their events");
+            lines.add("Set " + ConnectionProperties.PREFIX
+                    + "lettuce.read-from=upstream, so that it follows their events");
             lines.add(
                     "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
         }

@@ -112,8 +112,7 @@ final class BusyApplication implements SmartLifecycle {
 
     private synchronized boolean replaceFailedListener() throws InterruptedException {
         Disposable owner = work;
-        if (owner.isDisposed()
-                || (!listeners.isEmpty() && listeners.getLast().isActive())) {
+        if (owner.isDisposed() || (!listeners.isEmpty() && listeners.getLast().isActive())) {
             return false;
         }
         Subscription listener = container.receive(StreamOffset.create("audit", ReadOffset.from(lastAudited)), entry -> {

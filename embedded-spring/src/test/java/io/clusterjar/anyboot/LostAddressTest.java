@@ -109,7 +109,9 @@ class LostAddressTest {
 
     private static void awaitFormed(ConfigurableApplicationContext context) {
         await().atMost(Duration.ofMinutes(1))
-                .until(context.getBean(EdgeRedis.class)::health, it -> it.isReady() && it.reasons().isEmpty());
+                .until(
+                        context.getBean(EdgeRedis.class)::health,
+                        it -> it.isReady() && it.reasons().isEmpty());
     }
 
     private Application application(Client client) {

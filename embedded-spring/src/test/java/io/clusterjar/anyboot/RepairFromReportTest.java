@@ -43,7 +43,6 @@ class RepairFromReportTest {
     /** Not a property: the application creates its factory, which no property reaches. */
     private static final String OWN_FACTORY = "own factory";
 
-
     private static final Pattern PROPERTY = Pattern.compile("Set " + Application.PREFIX + "([\\w.-]+=\\w+)");
     private static final Pattern PERIOD_IN_CODE =
             Pattern.compile("(?s)creates the factory.*enablePeriodicRefresh\\(Duration.ofSeconds\\((\\d+)\\)\\)");

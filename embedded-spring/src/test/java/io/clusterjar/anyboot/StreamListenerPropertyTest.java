@@ -24,11 +24,8 @@ import org.springframework.test.context.TestContextManager;
  */
 @Tag("slow")
 class StreamListenerPropertyTest {
-    private static final List<Library> LIBRARIES = List.of(
-            Library.LETTUCE_POOL,
-            Library.LETTUCE_REPLICA_READS,
-            Library.JEDIS_POOL,
-            Library.REDISSON);
+    private static final List<Library> LIBRARIES =
+            List.of(Library.LETTUCE_POOL, Library.LETTUCE_REPLICA_READS, Library.JEDIS_POOL, Library.REDISSON);
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 1);

@@ -82,9 +82,7 @@ class WholeApplicationTest {
     }
 
     @Nested
-    @SpringBootTest(
-            classes = Application.Redis.class,
-            properties = "spring.data.redis.client-type=jedis")
+    @SpringBootTest(classes = Application.Redis.class, properties = "spring.data.redis.client-type=jedis")
     @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
     @DirtiesContext
     class JedisWithAPool {

@@ -22,7 +22,8 @@ class SpringVersionsTest {
         assertThatIllegalStateException()
                 .isThrownBy(new SpringVersions(boot, framework, dataRedis)::requireSupported)
                 .withMessage(
-                        "clusterjar-spring requires %s or later, but the class path has %s; upgrade it", minimum, found);
+                        "clusterjar-spring requires %s or later, but the class path has %s; upgrade it",
+                        minimum, found);
     }
 
     @ParameterizedTest
@@ -39,6 +40,7 @@ class SpringVersionsTest {
 
     @Test
     void shouldIgnoreTheVersionWhenTheManifestBelongsToAnotherProject() {
-        assertThat(SpringVersions.inManifest(Test.class.getName(), "spring-core")).isNull();
+        assertThat(SpringVersions.inManifest(Test.class.getName(), "spring-core"))
+                .isNull();
     }
 }
