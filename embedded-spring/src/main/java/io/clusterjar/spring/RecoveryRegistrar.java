@@ -154,24 +154,26 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
                 RedisDeployment deployment,
                 ConfigurableApplicationContext context,
                 List<Supplier<@Nullable Object>> listenerOwners) {
-            if (object instanceof RedisConnectionFactory) {
-                return ConnectionFactoryConfig.of(object) != null
-                        ? new ConnectionFactoryRecovery(object, deployment)
-                        : null;
-            } else if (object instanceof RedisMessageListenerContainer container) {
-                return clientUsedBy(container) == null ? null : new MessageListenerRecovery(container, deployment);
-            } else if (object instanceof StreamMessageListenerContainer || object instanceof Subscription) {
-                listenerOwners.add(() -> object);
-                StreamListenerRecovery listeners = new StreamListenerRecovery(
-                        object,
-                        deployment,
-                        context,
-                        () -> listenerOwners.stream()
-                                .flatMap(owner -> StreamListenerTask.withSiblings(new Reflected(owner.get()))));
-                context.addApplicationListener(listeners);
-                return listeners;
-            }
-            return null;
+            return switch (object) {
+                case RedisConnectionFactory _ ->
+                    ConnectionFactoryConfig.of(object) == null
+                            ? null
+                            : new ConnectionFactoryRecovery(object, deployment);
+                case RedisMessageListenerContainer container ->
+                    clientUsedBy(container) == null ? null : new MessageListenerRecovery(container, deployment);
+                case StreamMessageListenerContainer<?, ?> _, Subscription _ -> {
+                    listenerOwners.add(() -> object);
+                    StreamListenerRecovery listeners = new StreamListenerRecovery(
+                            object,
+                            deployment,
+                            context,
+                            () -> listenerOwners.stream()
+                                    .flatMap(owner -> StreamListenerTask.withSiblings(new Reflected(owner.get()))));
+                    context.addApplicationListener(listeners);
+                    yield listeners;
+                }
+                default -> null;
+            };
         }
     }
 }

@@ -73,7 +73,7 @@ class FactoryLookupTest {
         application.failOver(ClusterNode::pause);
         new Thread(() -> context().getBean("slow")).start();
         try {
-            assertThat(entered.thenApplyAsync(unused -> application.advice()))
+            assertThat(entered.thenApplyAsync(_ -> application.advice()))
                     .succeedsWithin(30, TimeUnit.SECONDS)
                     .asString()
                     .contains("readFrom");
@@ -84,7 +84,7 @@ class FactoryLookupTest {
 
     @Test
     void shouldKeepTheReportWhenAFactoryCannotBeInspected() {
-        Object unknown = Application.implement(LettuceClientConfiguration.class, Map.of(), unused -> {});
+        Object unknown = Application.implement(LettuceClientConfiguration.class, Map.of(), _ -> {});
         start(new Application(Client.LETTUCE, Cluster.class));
         application.failOver(ClusterNode::pause);
         var factory = context().getBean(LettuceConnectionFactory.class);

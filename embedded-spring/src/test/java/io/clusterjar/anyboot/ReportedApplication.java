@@ -102,7 +102,7 @@ record ReportedApplication(ConfigurableApplicationContext context) implements Au
                         ReportedApplication.class,
                         "getTestMethod",
                         Runnable.class.getMethods()[0]),
-                unused -> {});
+                _ -> {});
         TestExecutionListener listener = new TestContextManager(Object.class)
                 .getTestExecutionListeners().stream()
                         .filter(it -> it.getClass().getSimpleName().equals("FailedTestListener"))
