@@ -73,26 +73,31 @@ record SpringContext(Reflected manager) {
     /** Returns a null value if the context has not been loaded, has failed to load, or has been closed. */
     private Reflected activeContext() {
         Reflected test = manager.call("getTestContext");
-        try {
-            return test.call("hasApplicationContext").isTrue()
-                    ? test.call("getApplicationContext")
-                    : new Reflected(null);
-        } catch (IllegalStateException e) {
-            // A closed context stays in Spring's cache, and only the message identifies this case.
-            if (String.valueOf(e.getMessage()).contains("is not active")) {
-                return new Reflected(null);
+        return test.call("hasApplicationContext").isTrue() && !isClosed(test)
+                ? test.call("getApplicationContext")
+                : new Reflected(null);
+    }
+
+    /** Reads Spring's default cache. A closed context stays there, and every public way to it throws. */
+    private static boolean isClosed(Reflected test) {
+        Reflected cache = test;
+        for (String name : List.of("cacheAwareContextLoaderDelegate", "contextCache", "contextMap")) {
+            if (!cache.hasField(name)) {
+                return false;
             }
-            throw e;
+            cache = cache.field(name);
         }
+        return !isActive(new Reflected(cache.as(Map.class).get(test.field("mergedConfig").value())));
+    }
+
+    private static boolean isActive(Reflected context) {
+        return context.isA("AbstractApplicationContext") && context.call("isActive").isTrue();
     }
 
     /** Includes the ancestors, up to one that is closed or is not a standard context. */
     private static Map<String, Object> singletons(Reflected child) {
         Map<String, Object> beans = new LinkedHashMap<>();
-        for (Reflected context = child;
-                context.isA("AbstractApplicationContext")
-                        && context.call("isActive").isTrue();
-                context = context.call("getParent")) {
+        for (Reflected context = child; isActive(context); context = context.call("getParent")) {
             Reflected factory = context.call("getBeanFactory");
             for (String name : factory.call("getSingletonNames").as(String[].class)) {
                 Object bean = factory.call("getSingleton", name).value();
