@@ -184,6 +184,7 @@ class AutoConfiguredClientTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LETTUCE", "REDISSON"})
+    @Tag("slow")
     void shouldKeepTheDatabaseOfTheUrl(Client client) {
         Application application = new Application(client, Application.Standalone.class)
                 .redis("url", "rediss://production:secret@" + ownMaster().address() + "/3");

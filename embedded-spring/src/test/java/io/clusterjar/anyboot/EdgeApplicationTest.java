@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
@@ -110,6 +111,7 @@ class EdgeApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDeliverTheEventsOfTheOutboxBean() throws InterruptedException {
         try (EmbeddedRedis central = EmbeddedRedis.builder().password("secret").start();
                 ConfigurableApplicationContext context = run(

@@ -63,7 +63,7 @@ class IsolationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldPassWithALettucePool() throws Exception {
         shouldPassWhateverThePreviousTestLeft(new SpringCombination(
                 SpringCombination.Library.LETTUCE_POOL, Topology.CLUSTER, BetweenTests.RESET, false, true));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class OwnClientTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhenEveryFactoryUsesAnotherServer() {
         Supplier<?> factory = () -> new JedisConnectionFactory(ownServer());
         application
@@ -81,6 +83,7 @@ class OwnClientTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailAndDisconnectWhenTheOnlyRedissonClientUsesAnotherServer() {
         Config config = new Config();
         config.useSingleServer()
@@ -135,6 +138,7 @@ class OwnClientTest {
         "ReactiveStringRedisTemplate, reactiveStringRedisTemplate, false",
         "ReactiveStringRedisTemplate, carts, true"
     })
+    @Tag("slow")
     void shouldFailWhenTheMainTemplateHasAnInlineFactoryForAnotherServer(String type, String name, boolean primary) {
         Object template = template(type, inlineFactory(ownServer()));
         application.bean(name, template.getClass(), () -> template, it -> it.setPrimary(primary));

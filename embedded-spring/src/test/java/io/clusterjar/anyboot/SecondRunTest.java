@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -69,6 +70,7 @@ class SecondRunTest {
     class Standalone extends Table {}
 
     @Nested
+    @Tag("slow")
     @EmbeddedRedisCluster(replicas = 0, betweenTests = BetweenTests.RESET)
     class Cluster extends Table {}
 }

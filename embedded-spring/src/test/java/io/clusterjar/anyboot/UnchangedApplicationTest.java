@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -287,6 +288,7 @@ class UnchangedApplicationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"replaced", "replaced with its container", "removed", "stopped"})
+    @Tag("slow")
     void shouldNotRestartAListenerWhenTheApplicationHasDroppedIt(String how) throws Exception {
         ApplicationContext context = startWithListener();
         Subscription failed = failListener(context);
@@ -366,6 +368,7 @@ class UnchangedApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveAKeptConnectionTheNewRolesWhenItReadsFromReplicas() throws Exception {
         start(context -> context.registerBean(ReadFrom.class, () -> ReadFrom.REPLICA_PREFERRED));
         RedisConnection kept = factory.getConnection();
@@ -394,6 +397,7 @@ class UnchangedApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWarnWhenASubscriptionCannotReconnect() throws Exception {
         start(context -> context.registerBean(
                 ClientOptions.class,
@@ -409,6 +413,7 @@ class UnchangedApplicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void shouldRestoreASubscriptionWhenItsFactoryUsesTheUsersProxy(boolean jedis) throws Exception {
         start(context -> {
             TestPropertyValues.of("clusterjar.external-clients=proxied").applyTo(context);

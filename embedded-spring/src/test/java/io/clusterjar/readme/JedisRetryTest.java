@@ -11,12 +11,14 @@ import io.clusterjar.RequestPattern;
 import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Checks that the retry loop of docs/guides/tests/client-configuration.md outlasts a failover in real time. */
@@ -24,9 +26,13 @@ import redis.clients.jedis.RedisClusterClient;
 class JedisRetryTest {
     private static final String KEY = "cart:42";
 
+    static List<Boolean> pauses() {
+        return Tier.select(List.of(false), List.of(false), List.of(false, true));
+    }
+
     /** The node timeout is shorter than the default, but still longer than Jedis' own retries. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("pauses")
     void shouldWriteToTheNewMasterWhenTheCallPrecedesTheFailover(boolean pauses) throws InterruptedException {
         writeDuringAFailover(NodeEngine.EMBEDDED, Duration.ofSeconds(6), pauses);
     }

@@ -6,9 +6,11 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.junit5.RedisCluster;
 import io.lettuce.core.cluster.RedisClusterClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RedisCluster(masters = 3, replicas = 1)
+@Tag("slow")
 class LettuceFailoverTest {
     @Test
     void shouldKeepTheCartWhenItsMasterCrashes(EmbeddedCluster cluster) {

@@ -59,6 +59,7 @@ class OwnClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGetOverAFailoverWithJedis(EmbeddedCluster cluster, @Master(KEY) ClusterNode master) {
         try (redis.clients.jedis.RedisClusterClient client = OwnClients.jedis(cluster)) {
             survives(cluster, master, value -> client.set(KEY, value), () -> client.get(KEY));

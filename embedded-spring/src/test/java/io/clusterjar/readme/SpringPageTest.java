@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the page about Spring tells users to copy is the test beside this one. */
+@Tag("slow")
 class SpringPageTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
 

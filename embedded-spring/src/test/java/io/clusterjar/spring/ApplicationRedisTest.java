@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class ApplicationRedisTest {
 
     @ParameterizedTest
     @CsvSource({"false,,false", "true,false,false", "false,true,true"})
+    @Tag("slow")
     void shouldRegisterTheHealthIndicatorOnlyWhenItIsEnabled(String defaults, String own, boolean registered) {
         try (ConfigurableApplicationContext context = run(
                 "clusterjar.enabled=true",

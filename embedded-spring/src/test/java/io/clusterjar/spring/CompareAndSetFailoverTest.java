@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.ServerVersion;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -20,6 +21,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
         replicas = 1,
         clientDefaults = ClientDefaults.FAST_FAILOVER,
         version = ServerVersion.REDIS_8_8)
+@Tag("slow")
 class CompareAndSetFailoverTest {
     private static final String KEY = "order:42";
 

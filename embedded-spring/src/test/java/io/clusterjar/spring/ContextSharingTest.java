@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
@@ -43,6 +44,7 @@ class ContextSharingTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotShareWhenSettingsDiffer() {
         RedisDeployment plain = deploymentOf(Plain.class);
         RedisDeployment other = deploymentOf(OtherParameter.class);

@@ -46,10 +46,15 @@ class EdgePropertiesTest {
     @TempDir
     Path directory;
 
+    @Test
+    void shouldNameThePropertyWhenItIsUnknown() {
+        shouldNameThePropertyWhenItIsInvalid("clusterjar.edge.pasword=secret", "clusterjar.edge.pasword is not a property");
+    }
+
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
             clusterjar.edge.port=x              | clusterjar.edge.port=x is not a whole number
-            clusterjar.edge.pasword=secret      | clusterjar.edge.pasword is not a property
             clusterjar.edge.tls.cert=a          | clusterjar.edge.tls.cert is not a property
             clusterjar.edge.password=${MISSING} | clusterjar.edge.password contains a ${...} placeholder
             clusterjar.edge.replicaOfUser=u     | clusterjar.edge.replica-of-user requires clusterjar.edge.replica-of
@@ -91,6 +96,7 @@ class EdgePropertiesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoadTheModulesOfEitherProperty() {
         try (ConfigurableApplicationContext edge =
                         application("clusterjar.edge.modules=json").run();
@@ -168,6 +174,7 @@ class EdgePropertiesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldShareTheMachineWithAChildContext() {
         try (ConfigurableApplicationContext child =
                         application().child(SampleApplication.class).run();

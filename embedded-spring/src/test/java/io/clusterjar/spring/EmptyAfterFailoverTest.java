@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -21,6 +22,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
         replicas = 1,
         customizer = EmptyAfterFailoverTest.Managed.class,
         betweenTests = BetweenTests.EMPTY)
+@Tag("slow")
 class EmptyAfterFailoverTest {
     static class Managed implements DeploymentCustomizer<EmbeddedRedisBuilder> {
         @Override

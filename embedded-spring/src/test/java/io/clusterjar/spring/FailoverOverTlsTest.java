@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ssl.SslBundles;
@@ -17,6 +18,7 @@ import org.springframework.boot.test.context.SpringBootTest;
         tls = true,
         config = "tls-auth-clients=yes",
         clientDefaults = ClientDefaults.FAST_FAILOVER)
+@Tag("slow")
 class FailoverOverTlsTest extends FailoverTest {
     @Test
     void shouldHaveTheCertificatesAsABundle(@Autowired SslBundles bundles) {
