@@ -87,11 +87,13 @@ record SpringContext(Reflected manager) {
             }
             cache = cache.field(name);
         }
-        return !isActive(new Reflected(cache.as(Map.class).get(test.field("mergedConfig").value())));
+        return !isActive(
+                new Reflected(cache.as(Map.class).get(test.field("mergedConfig").value())));
     }
 
     private static boolean isActive(Reflected context) {
-        return context.isA("AbstractApplicationContext") && context.call("isActive").isTrue();
+        return context.isA("AbstractApplicationContext")
+                && context.call("isActive").isTrue();
     }
 
     /** Includes the ancestors, up to one that is closed or is not a standard context. */

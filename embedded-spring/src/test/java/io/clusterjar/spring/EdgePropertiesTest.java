@@ -48,7 +48,8 @@ class EdgePropertiesTest {
 
     @Test
     void shouldNameThePropertyWhenItIsUnknown() {
-        shouldNameThePropertyWhenItIsInvalid("clusterjar.edge.pasword=secret", "clusterjar.edge.pasword is not a property");
+        shouldNameThePropertyWhenItIsInvalid(
+                "clusterjar.edge.pasword=secret", "clusterjar.edge.pasword is not a property");
     }
 
     @ParameterizedTest
