@@ -46,8 +46,11 @@ class OtherBootVersionsTest {
                         "-Dredisson.data=" + redissonData,
                         "-DexcludedGroups=long",
                         "-Dclusterjar.test.excludedTags=" + excludedTags))
-                .contains("WholeApplicationTest$LettuceInACluster", "AutoConfiguredClientTest", "OwnClientTest")
+                .contains("AutoConfiguredClientTest", "OwnClientTest")
                 .containsPattern("Tests run: \\d{3}, Failures: 0, Errors: 0, Skipped: 0\\R");
+        assertThat(directory.resolve("target/surefire-reports/TEST-io.clusterjar.anyboot.WholeApplicationTest.xml"))
+                .content()
+                .contains("LettuceInACluster");
     }
 
     @Test
