@@ -21,7 +21,8 @@ class SpringAnnotationsPageTest {
     @ParameterizedTest
     @ValueSource(classes = {EmbeddedRedisCluster.class, EmbeddedRedisStandalone.class, EmbeddedRedisSentinel.class})
     void shouldListEveryAttributeInASectionForItsAnnotation(Class<?> annotation) throws IOException {
-        String sections = Stream.of(read("docs/reference/annotations-and-builders.md").split("(?m)^#+ "))
+        String sections = Stream.of(
+                        read("docs/reference/annotations-and-builders.md").split("(?m)^#+ "))
                 .filter(section -> section.contains("`@" + annotation.getSimpleName() + "`"))
                 .collect(Collectors.joining());
 
