@@ -16,7 +16,8 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>4.2.1</version>
+        <!-- With Boot 4.1, saveAll of Redis OM throws NoSuchElementException. Boot 4.2 needs Jedis 8. -->
+        <version>4.0.10</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -46,7 +47,8 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
+      <!-- Redis OM needs JedisSentineled, which Jedis 8 has removed. -->
+      <version>7.5.3</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

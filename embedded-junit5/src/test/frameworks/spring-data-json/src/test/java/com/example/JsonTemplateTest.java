@@ -83,7 +83,7 @@ class JsonTemplateTest {
         assertThat(json.values("cart", "none").get().as(Cart.class))
                 .containsExactly(new Cart("bob", true, List.of()), null);
         assertThat(json.value("cart").delete()).isEqualTo(1);
-        assertThat(json.get("cart").isNull()).isTrue();
+        assertThat(json.get("cart").exists()).isFalse();
     }
 
     @Test
