@@ -27,8 +27,9 @@ class OtherBootVersionsTest {
         assertPasses(OLDEST, "3.52.0", "35", Tier.isLong() ? "" : "slow");
     }
 
+    /** {@code spring-boot-testcontainers} 4.1.4 does not resolve. */
     @ParameterizedTest
-    @CsvSource({"4.0.0, 4.1.0, 40", "4.1.4, 4.9.0, 41", "4.2.1, 4.9.0, 42"})
+    @CsvSource({"4.0.0, 4.1.0, 40", "4.1.3, 4.9.0, 41", "4.2.1, 4.9.0, 42"})
     @Tag("long")
     void shouldPassWithLaterVersions(String boot, String redisson, String redissonData) throws Exception {
         assertPasses(boot, redisson, redissonData, "long");
