@@ -200,6 +200,7 @@ class BackgroundIndexingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldNotTimeOutWhenShardIndexesForLongerThanTheTimeout() {
         try (EmbeddedCluster cluster = configure(EmbeddedCluster.builder().masters(2))
