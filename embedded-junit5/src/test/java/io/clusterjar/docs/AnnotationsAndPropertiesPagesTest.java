@@ -23,7 +23,8 @@ class AnnotationsAndPropertiesPagesTest {
     @ParameterizedTest
     @ValueSource(classes = {RedisCluster.class, RedisStandalone.class, RedisSentinel.class, SimulatedCluster.class})
     void shouldListEveryAttributeInASectionForItsAnnotation(Class<?> annotation) throws IOException {
-        String sections = Stream.of(read("docs/reference/annotations-and-builders.md").split("(?m)^#+ "))
+        String sections = Stream.of(
+                        read("docs/reference/annotations-and-builders.md").split("(?m)^#+ "))
                 .filter(section -> section.contains("`@" + annotation.getSimpleName() + "`"))
                 .collect(Collectors.joining());
 
