@@ -9,8 +9,8 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RedisCluster(masters = 3, replicas = 1)
 @Tag("slow")
+@RedisCluster(masters = 3, replicas = 1)
 class LettuceFailoverTest {
     @Test
     void shouldKeepTheCartWhenItsMasterCrashes(EmbeddedCluster cluster) {
