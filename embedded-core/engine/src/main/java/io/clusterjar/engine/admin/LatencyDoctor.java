@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 /** The report of {@code LATENCY DOCTOR}, with Redis' original texts. */
-@SuppressWarnings("InlineFormatString") // The texts of the advice stay together.
 final class LatencyDoctor {
     private static final String DISABLED =
             "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use "
