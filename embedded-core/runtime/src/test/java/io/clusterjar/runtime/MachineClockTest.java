@@ -24,15 +24,21 @@ class MachineClockTest {
 
     /** Shifts the system clock, forces the periodic check, and returns the node's lead over the unshifted clock. */
     private long aheadMs(RealTimeRuntime runtime, NodeHost node, long differenceMs) {
-        shiftMs.set(differenceMs);
         ClusterTime time = runtime.time();
-        if (time.nextSyncNs != Long.MAX_VALUE) {
-            time.nextSyncNs = 0;
+        synchronized (time) { // excludes a check that has read the old shift
+            shiftMs.set(differenceMs);
+            if (time.nextSyncNs != Long.MAX_VALUE) {
+                time.nextSyncNs = 0;
+            }
         }
+        boolean checked;
         long nodeMs;
-        do {
+        do { // Under load, the check may need a retry. Only a call that starts after it shows its result.
+            synchronized (time) {
+                checked = time.nextSyncNs != 0;
+            }
             nodeMs = runtime.<Long>call(node, () -> node.clock().nowMs());
-        } while (time.nextSyncNs == 0); // under load the check may need a retry
+        } while (!checked);
         return nodeMs - System.currentTimeMillis();
     }
 
