@@ -192,8 +192,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- One test runs a real Lettuce client, which loads the epoll library. -->
-          <argLine>@{measured} ${test.jvm} ${test.jit} --enable-native-access=ALL-UNNAMED "-javaagent:${project.build.directory}/${project.build.finalName}.jar"</argLine>
+          <argLine>@{measured} ${test.jvm} ${test.jit} "-javaagent:${project.build.directory}/${project.build.finalName}.jar"</argLine>
           <forkCount>${test.forks.agent}</forkCount>
         </configuration>
       </plugin>
