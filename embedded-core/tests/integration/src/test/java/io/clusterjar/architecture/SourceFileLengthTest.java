@@ -61,6 +61,7 @@ class SourceFileLengthTest {
             Map.entry("SimulatedBus.java", "One fixture: cluster state machines and the links between them"),
             Map.entry("RequestFaultsTest.java", "Each request fault over each transport"),
             Map.entry("ScriptsLikeRedisTest.java", "Table of scripts whose replies are compared"),
+            Map.entry("UnconnectedApplicationTest.java", "Table of Spring tests that one check must pass or fail"),
             Map.entry("ProxiesTest.java", "The public proxy API, for both kinds of proxy"));
 
     @Test

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class TestTiersTest {
     private static final Pattern OTHER_TAG = Pattern.compile("(?m)^ *@Tags?\\((?!\"(slow|long)\"\\))");
     private static final Pattern LONG_TAG = Pattern.compile("(?m)^ *@Tag\\(\"long\"\\)");
-    private static final Pattern TEST = Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
+    private static final Pattern TEST =
+            Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|SimulatedApplication)\\b");
 
     private static final Map<Path, String> SOURCES = new LinkedHashMap<>();
 
