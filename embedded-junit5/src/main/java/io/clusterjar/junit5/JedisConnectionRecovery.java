@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
-import io.clusterjar.frameworks.recovery.Reflected;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;

@@ -2,7 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;

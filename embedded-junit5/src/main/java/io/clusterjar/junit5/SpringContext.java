@@ -2,8 +2,8 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientAddresses;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.SeedAddress;
-import io.clusterjar.frameworks.recovery.Reflected;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.RedisLibrary;
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import java.time.Duration;
 import java.util.function.Consumer;
 import redis.clients.jedis.CommandObject;

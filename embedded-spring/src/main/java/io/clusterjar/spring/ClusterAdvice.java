@@ -2,9 +2,9 @@ package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.RoleChanges;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
-import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.FailoverAdvice.Finding;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;

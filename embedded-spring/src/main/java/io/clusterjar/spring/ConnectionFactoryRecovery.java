@@ -2,12 +2,12 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientAddresses;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.JedisRecovery;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
 import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
-import io.clusterjar.frameworks.recovery.Reflected;
 import io.lettuce.core.api.StatefulConnection;
 import java.time.Duration;
 import java.util.ArrayList;

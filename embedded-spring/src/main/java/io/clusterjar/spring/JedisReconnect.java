@@ -1,6 +1,6 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;

@@ -1,6 +1,6 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import io.lettuce.core.AbstractRedisClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
-import io.clusterjar.frameworks.recovery.Reflected;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

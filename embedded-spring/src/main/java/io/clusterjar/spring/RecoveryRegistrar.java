@@ -2,10 +2,10 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientAddresses;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.RedissonRecovery;
-import io.clusterjar.frameworks.recovery.Reflected;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -2,10 +2,10 @@ package io.clusterjar.spring;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.frameworks.recovery.BlockedPoll;
 import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
-import io.clusterjar.frameworks.recovery.Reflected;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import java.lang.invoke.MethodHandles;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.AbstractList;

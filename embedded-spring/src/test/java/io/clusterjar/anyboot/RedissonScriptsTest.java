@@ -8,7 +8,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.frameworks.RedissonScripts;
-import io.clusterjar.frameworks.recovery.Reflected;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
 import java.net.InetSocketAddress;

@@ -1,7 +1,6 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.frameworks.recovery.Reflected;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.clusterjar.frameworks.recovery;
 
+import io.clusterjar.frameworks.Reflected;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.clusterjar.frameworks.recovery;
 
+import io.clusterjar.frameworks.Reflected;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.clusterjar.frameworks.recovery;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.Reflected;
 import io.clusterjar.internal.deployment.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;

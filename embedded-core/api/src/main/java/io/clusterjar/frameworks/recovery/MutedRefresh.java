@@ -1,5 +1,6 @@
 package io.clusterjar.frameworks.recovery;
 
+import io.clusterjar.frameworks.Reflected;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,6 +1,7 @@
 package io.clusterjar.frameworks.recovery;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.Reflected;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.clusterjar.frameworks.recovery;
+package io.clusterjar.frameworks;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
