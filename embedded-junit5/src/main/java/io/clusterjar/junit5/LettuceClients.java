@@ -108,7 +108,6 @@ final class LettuceClients implements ClientLibrary {
                         .enableAdaptiveRefreshTrigger(ClusterTopologyRefreshOptions.RefreshTrigger.values())
                         .adaptiveRefreshTriggersTimeout(REFRESH_AFTER_TRIGGER.multipliedBy(factor))
                         .build())
-                .nodeFilter(LettuceTopologyLoader::isInTopology)
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(request.tls() == null ? CONNECT_TIMEOUT : CONNECT_TIMEOUT_OVER_TLS)
                         .build())

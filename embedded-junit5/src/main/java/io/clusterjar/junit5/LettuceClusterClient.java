@@ -60,6 +60,17 @@ final class LettuceClusterClient extends RedisClusterClient {
                 .sum();
     }
 
+    /** Has the effect of the option {@code nodeFilter}, but also after a test has set its own options. */
+    @Override
+    protected CompletableFuture<Partitions> loadPartitionsAsync() {
+        return super.loadPartitionsAsync().thenApply(partitions -> {
+            partitions.removeAll(partitions.stream()
+                    .filter(node -> !LettuceTopologyLoader.isInTopology(node))
+                    .toList());
+            return partitions;
+        });
+    }
+
     /** Skips the refreshes of a closing client. {@link #suspendTopologyRefresh} would not stop the adaptive ones. */
     @Override
     public CompletionStage<Void> refreshPartitionsAsync() {
