@@ -1,6 +1,5 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.frameworks.recovery.Polling;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -16,8 +15,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A Lettuce cluster client that shuts down without logging. Lettuce logs stack traces if it is shut down during a
@@ -28,6 +30,7 @@ final class LettuceClusterClient extends RedisClusterClient {
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(10);
 
     private final LettuceTopologyLoader loader;
+    private final Set<CompletableFuture<Void>> refreshes = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
 
     LettuceClusterClient(ClientResources resources, List<RedisURI> nodes, LettuceTopologyLoader loader) {
@@ -71,16 +74,33 @@ final class LettuceClusterClient extends RedisClusterClient {
         });
     }
 
-    /** Skips the refreshes of a closing client. {@link #suspendTopologyRefresh} would not stop the adaptive ones. */
+    /** Tracks the running refreshes. Lettuce reports only those that it has scheduled, not those of a test. */
     @Override
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     public CompletionStage<Void> refreshPartitionsAsync() {
-        return closing ? CompletableFuture.completedFuture(null) : super.refreshPartitionsAsync();
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        refreshes.add(finished); // Precedes the check, so that prepareShutdown() misses no refresh.
+        CompletionStage<Void> refresh = CompletableFuture.completedFuture(null);
+        try {
+            if (!closing) {
+                refresh = super.refreshPartitionsAsync();
+            }
+            return refresh;
+        } finally {
+            refresh.whenComplete((result, failure) -> {
+                refreshes.remove(finished);
+                finished.complete(null);
+            });
+        }
     }
 
     /** Stops topology refreshes and closes the cluster connections before shutdown. */
     void prepareShutdown() {
         closing = true;
-        Polling.atMost(REFRESH_TIMEOUT, "the topology refresh has ended", () -> !isTopologyRefreshInProgress());
+        for (CompletableFuture<Void> refresh : refreshes) {
+            refresh.completeOnTimeout(null, REFRESH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
         for (Closeable resource : List.copyOf(closeableResources)) {
             if (resource instanceof StatefulRedisClusterConnection
                     || resource instanceof StatefulRedisClusterPubSubConnection) {
