@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -31,10 +32,16 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RequiresSpring.Check.class)
 @interface RequiresSpring {
-    /** Runs after the test, so that it hides no other failure. */
-    final class Check implements AfterEachCallback {
+    /** Also checks the version of Jupiter. */
+    final class Check implements BeforeEachCallback, AfterEachCallback {
         private final AtomicBoolean warned = new AtomicBoolean();
 
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            SpringVersions.requireSupportedJupiter();
+        }
+
+        /** Runs after the test, so that it hides no other failure. */
         @Override
         public void afterEach(ExtensionContext context) {
             if (hasSpringExtension(context)) {

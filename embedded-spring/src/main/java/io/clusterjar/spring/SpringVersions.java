@@ -26,6 +26,11 @@ record SpringVersions(
         require("Spring Data Redis", "3.5", dataRedis);
     }
 
+    /** Throws if Jupiter is too old. Only for a test that Jupiter runs: JUnit 4 can have any version beside it. */
+    static void requireSupportedJupiter() {
+        require("JUnit", "5.12", inManifest("org.junit.jupiter.api.Test", "junit-jupiter-api"));
+    }
+
     private static void require(String project, String minimum, @Nullable String found) {
         if (found != null && Version.parse(found).compareTo(Version.parse(minimum)) < 0) {
             throw new IllegalStateException("clusterjar-spring requires " + project + " " + minimum

@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.Tier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -76,5 +77,21 @@ class OtherBootVersionsTest {
                                 "-Dredisson.data=" + redissonData,
                                 "-Dmaven.test.failure.ignore"))
                 .contains(message, "Tests run: 1, Failures: 0, Errors: 1, Skipped: 0");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldNameTheMinimumWhenJupiterIsTooOld() throws Exception {
+        BootProject project = BootProject.create("managed", directory);
+        Path pom = directory.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replaceFirst("<dependencies>", """
+                $0<dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.11.4</version>
+                <type>pom</type><scope>import</scope></dependency>"""));
+
+        assertThat(project.test(
+                        "-Dboot=" + OLDEST, "-Dredisson=3.52.0", "-Dredisson.data=35", "-Dmaven.test.failure.ignore"))
+                .contains(
+                        "requires JUnit 5.12 or later, but the class path has JUnit 5.11.4",
+                        "Tests run: 1, Failures: 0, Errors: 1, Skipped: 0");
     }
 }
