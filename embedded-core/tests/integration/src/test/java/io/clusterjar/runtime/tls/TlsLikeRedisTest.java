@@ -221,7 +221,7 @@ class TlsLikeRedisTest {
                 output.append((client.call("CLUSTER", "NODES").replaceAll(" \\d+ \\d+ \\d+ (dis)?connected", ""))
                         .replaceAll("\\$\\d+", ""));
                 for (String shard : client.call("CLUSTER", "SHARDS").split("(?=\\$5\r\nslots)")) {
-                    output.append(shard.contains("8192") ? "second " : "first ")
+                    output.append(shard.contains(":8192\r\n") ? "second " : "first ")
                             .append(shard.replaceAll("offset\r\n:\\d+", "offset"));
                 }
             }
