@@ -130,6 +130,7 @@ class ClusterAssertionsTest {
                 .withCauseInstanceOf(AssertionError.class);
     }
 
+    @Tag("slow")
     @Test
     void shouldCollectFailuresWhenSoft(
             EmbeddedCluster cluster, @Master(KEY) ClusterNode master, @Replica(KEY) ClusterNode replica) {

@@ -11,6 +11,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.JedisCluster;
@@ -209,6 +210,7 @@ class BadAnnotationTest {
         void test(EmbeddedCluster cluster) {}
     }
 
+    @Tag("slow")
     @Test
     void shouldSuggestAFixWhenAParameterIsInvalid() {
         assertRefused(

@@ -135,6 +135,7 @@ class SimulatedJedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldGiveUpInVirtualTimeWhenACommandHasNoKey() {
         try (EmbeddedCluster cluster = stepped();

@@ -126,6 +126,7 @@ class AbandonedCommandTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutAPollWhenAHealedFaultHasDelayedIt() throws Exception {
         start(true);
@@ -139,6 +140,7 @@ class AbandonedCommandTest {
         assertThat(late.get(20, TimeUnit.SECONDS)).isNull();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {0, POLL_SECONDS})
     void shouldKeepAPopWithoutATimeoutWhenItFollowsAnAbandonedOne(long abandonedSeconds) throws Exception {
@@ -153,6 +155,7 @@ class AbandonedCommandTest {
         assertThat(awaited.get(20, TimeUnit.SECONDS).getValue()).isEqualTo("job");
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutThePollOfAnotherClientWhenAnEndedClientPauseHasDelayedIt() throws Exception {
         start(true);

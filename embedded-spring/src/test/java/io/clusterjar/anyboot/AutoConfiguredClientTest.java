@@ -214,6 +214,7 @@ class AutoConfiguredClientTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepAConfigurationBeanThatNamesTheDeployment() {
         Application application = new Application(Client.LETTUCE, Application.Standalone.class);

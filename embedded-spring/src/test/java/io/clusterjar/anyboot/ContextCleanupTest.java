@@ -118,6 +118,7 @@ class ContextCleanupTest {
         void test() {}
     }
 
+    @Tag("slow")
     @Test
     void shouldWarnOnceWhenTheCleanupDeletesTheGroupOfAListener() {
         try (CleanupWarnings warnings = new CleanupWarnings()) {
@@ -254,11 +255,13 @@ class ContextCleanupTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNotRestartACancelledListenerWhenItsLastReadOutlastsTheTest() {
         assertThat(Cases.failures(LastReadContinues.class)).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void shouldNotRestartACancelledListenerWhenItsLastReadFails() {
         assertThat(Cases.failures(LastReadFails.class)).isEmpty();

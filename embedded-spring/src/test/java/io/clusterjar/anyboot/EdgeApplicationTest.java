@@ -126,6 +126,7 @@ class EdgeApplicationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldCloseTheMachineAfterBeansThatDoNotDependOnIt() {
         EdgeRedis[] edge = new EdgeRedis[1];

@@ -158,6 +158,7 @@ class OwnClientTest {
         assertThatThrownBy(application::run).hasStackTraceContaining("bean 'redisTemplate' uses");
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveFurtherTemplatesAlone() {
         LettuceConnectionFactory factory = inlineFactory(ownServer());
@@ -178,6 +179,7 @@ class OwnClientTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveTheOnlyTemplateAloneWhenItIsDeclaredExternal() {
         application
@@ -191,6 +193,7 @@ class OwnClientTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"singleton", "prototype"})
     void shouldLeaveATemplateAloneWhenItsFactoryBeanIsDeclaredExternal(String scope) {
@@ -208,6 +211,7 @@ class OwnClientTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveATemplateAloneWhenItsFactoryIsARegisteredSingleton() {
         application.with(context -> context.getBeanFactory().registerSingleton("archive", inlineFactory(ownServer())));

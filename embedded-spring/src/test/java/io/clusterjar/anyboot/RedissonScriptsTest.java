@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.RedissonClient;
@@ -58,6 +59,7 @@ class RedissonScriptsTest {
         assertThatThrownBy(() -> runBatch(client)).hasMessageContaining("NOSCRIPT");
     }
 
+    @Tag("slow")
     @Test
     void shouldLoadScriptsAgainWhenASentinelDeploymentIsReset() {
         try (var redis = start(EmbeddedSentinel.builder()::start)) {
@@ -155,6 +157,7 @@ class RedissonScriptsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLoadScriptsAgainAfterEmptyOnlyWhenTheNodeHasLostThem() {
         assertThat(Cases.failures(Emptied.class)).isEmpty();

@@ -30,6 +30,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
  * that a library remembers about the server. A use belongs here if it passes with only {@code FLUSHALL} between the
  * runs, unless test-isolation.md names what it loses.
  */
+@Tag("slow")
 class SecondRunTest {
     @Import({Application.Redis.class, RedissonUses.class, CommandClientUses.class})
     static class Clients {
@@ -70,7 +71,6 @@ class SecondRunTest {
     class Standalone extends Table {}
 
     @Nested
-    @Tag("slow")
     @EmbeddedRedisCluster(replicas = 0, betweenTests = BetweenTests.RESET)
     class Cluster extends Table {}
 }

@@ -159,6 +159,7 @@ class UnchangedApplicationTest {
         assertThat(threadOfNextEntry()).isEqualTo("orders-1");
     }
 
+    @Tag("slow")
     @Test
     void shouldRestartAListenerOnItsExecutorWhenItHasFailed() throws Exception {
         failListener(startWithListener());
@@ -218,6 +219,7 @@ class UnchangedApplicationTest {
                 .toList();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldRestartAListenerOnlyWhenTheErrorOfItsHandlerHasCancelledIt(boolean cancelOnError) throws Exception {

@@ -434,12 +434,14 @@ class UnconnectedApplicationTest {
                         .hasStackTraceContaining("Cannot check whether Spring uses the deployment"));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(classes = {Mocked.class, ClosesItsContext.class})
     void shouldPassWhenNoClientCanConnect(Class<?> type) {
         assertThat(Cases.failures(type)).isEmpty();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(classes = {Fails.class, FailsInSetUp.class})
     void shouldNameTheSpringAnnotationOnceWhenATestFails(Class<?> type) {
@@ -464,6 +466,7 @@ class UnconnectedApplicationTest {
         assertThat(Cases.failures(type)).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void shouldNotNameTheSpringAnnotationWhenAConnectedTestFails() {
         assertThat(Cases.failures(ConnectedAndFails.class))

@@ -58,6 +58,7 @@ class ApplicationRedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldAcceptYamlBooleansForYesAndNo() {
         try (ConfigurableApplicationContext context = run(
@@ -134,6 +135,7 @@ class ApplicationRedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldStayAvailableWhileAFailedApplicationCloses() {
         WriteOnClose.written = null;
@@ -168,6 +170,7 @@ class ApplicationRedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldShareOneDeploymentWithChildContexts() {
         ConfigurableApplicationContext child = new SpringApplicationBuilder(SampleApplication.class)

@@ -16,6 +16,7 @@ import io.clusterjar.testing.Tier;
 import java.lang.reflect.Method;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -130,6 +131,7 @@ class BetweenTestsTest {
         return failure.getSuppressed()[0].getMessage().replaceFirst("Full timeline: .*", "");
     }
 
+    @Tag("slow")
     @Test
     void shouldResetWhenATestLeftANodeThatRejectsWrites() throws Exception {
         TestContextManager manager = new TestContextManager(Emptied.class);
@@ -154,6 +156,7 @@ class BetweenTestsTest {
         void test() {}
     }
 
+    @Tag("slow")
     @Test
     void shouldFlushWhenFlushAllIsDisabled() throws Exception {
         TestContextManager manager = new TestContextManager(WithoutFlushAll.class);
@@ -216,6 +219,7 @@ class BetweenTestsTest {
         void test() {}
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepTheKeysOfExternalServersUnlessFlushIsAllowed() throws Exception {
         try (EmbeddedRedis external =

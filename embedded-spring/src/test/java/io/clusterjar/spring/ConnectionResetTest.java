@@ -10,6 +10,7 @@ import io.clusterjar.EmbeddedSentinel;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -52,6 +53,7 @@ class ConnectionResetTest {
         RedisConnectionFactory factory;
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepConnectionsWhenTheDeploymentIsUnchanged() throws Exception {
         TestContextManager manager = new TestContextManager(Quiet.class);
@@ -119,6 +121,7 @@ class ConnectionResetTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportLeftoverFaultsWhenTheContextClosesWithTheTest() throws Exception {
         TestContextManager manager = new TestContextManager(Dirtied.class);

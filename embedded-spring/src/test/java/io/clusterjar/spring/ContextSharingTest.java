@@ -36,6 +36,7 @@ class ContextSharingTest {
         assertThat(deploymentOf(SameValues.class)).isSameAs(deploymentOf(Plain.class));
     }
 
+    @Tag("slow")
     @Test
     void shouldShareContextWhenTheAnnotationIsInheritedOrComposed() {
         // Spring Boot 4.2 gives a subclass another context than its superclass, also without a deployment.

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -21,6 +22,7 @@ import org.springframework.core.env.Environment;
 
 /** The Spring properties of a deployment have their documented defaults and effects. */
 class DeploymentPropertiesTest {
+    @Tag("slow")
     @Test
     void shouldStartOneNodeWhenMastersIsNotSet(@TempDir Path directory) throws IOException {
         int port = FreePorts.next();
@@ -69,6 +71,7 @@ class DeploymentPropertiesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldApplyTheVersionAndTheFilesWhenTheyAreSet(@TempDir Path files) throws IOException {
         try (ConfigurableApplicationContext context = run(

@@ -78,6 +78,7 @@ class EdgePropertiesTest {
     @EmbeddedRedisStandalone
     static class Annotated {}
 
+    @Tag("slow")
     @Test
     void shouldNameTheConflictWhenATestAnnotationStartsRedisToo() {
         assertThatThrownBy(() ->
@@ -86,6 +87,7 @@ class EdgePropertiesTest {
                 .hasStackTraceContaining("clusterjar.edge.enabled=false");
     }
 
+    @Tag("slow")
     @Test
     void shouldLeaveRedisToTheTestPropertiesWhenItIsDisabled() {
         try (ConfigurableApplicationContext context = application(

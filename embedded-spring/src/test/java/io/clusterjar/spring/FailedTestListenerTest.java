@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.frameworks.DeploymentState;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -120,6 +121,7 @@ class FailedTestListenerTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
         assertThat(reportOf(new Unprepared(), false)).contains("faults: none").doesNotContain("a failover");

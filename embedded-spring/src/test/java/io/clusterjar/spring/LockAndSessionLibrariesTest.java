@@ -104,6 +104,7 @@ class LockAndSessionLibrariesTest {
         return sessions;
     }
 
+    @Tag("slow")
     @Test
     void shouldFindAndEndSessionsOfSpringSession() {
         RedisIndexedSessionRepository sessions = startSessions();

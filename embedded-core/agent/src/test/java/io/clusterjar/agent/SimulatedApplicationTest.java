@@ -195,6 +195,7 @@ class SimulatedApplicationTest {
         assertThat(timeline("-seed-1-shrunk.jsonl")).contains("SET lock");
     }
 
+    @Tag("slow")
     @Test
     void shouldShowRepliesWithoutChangingTheRun() throws IOException {
         String plain = failures(Locks.class).get(0).getMessage();
@@ -260,6 +261,7 @@ class SimulatedApplicationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportFailuresWithoutClassesOfTheRun() throws Exception {
         List<Throwable> failures = failures(Outcomes.class);

@@ -13,6 +13,7 @@ import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class RestartsInPlansTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
+    @Tag("slow")
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // allows any number of seeds
     void shouldHoldEveryInvariantWhenClusterNodesMoveAndLoad() {

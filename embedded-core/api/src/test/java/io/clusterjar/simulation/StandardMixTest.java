@@ -198,6 +198,7 @@ class StandardMixTest {
                 .assertPassed();
     }
 
+    @Tag("slow")
     @Test
     void shouldConvergeWhenASlowDiskPausesANodeThatCatchesUp() {
         Simulation.of(EmbeddedCluster.builder().masters(5).replicas(2).nodeTimeout(Duration.ofSeconds(5)))

@@ -78,6 +78,7 @@ class EdgeBackupCommandTest {
         assertThat(execute(edge, "TS.RANGE {t}sums - +")).hasToString("[[0, 5]]");
     }
 
+    @Tag("slow")
     @Test
     void shouldReplaceDataOnlyWhenAskedAndSaveItFirst() throws Exception {
         assertThat(Json.parse(backUp(MODULE_DATA, "--json")))

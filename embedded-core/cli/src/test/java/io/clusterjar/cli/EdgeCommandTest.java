@@ -44,6 +44,7 @@ class EdgeCommandTest {
         again.succeeds();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"--name=shop, 1", "--confirm-replies, 1", "--confirm-replies=false, 0"})
     void shouldFsyncBeforeItRepliesUnlessTheFlagIsFalse(String flag, long fsynced) throws Exception {
@@ -55,6 +56,7 @@ class EdgeCommandTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"--peers", "--replica-of", "--outbox", "--backup-directory", "--confirm-replies"})
     void shouldRefuseAFlagWhenItsValueIsEmpty(String flag) throws Exception {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class SharedPortTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "LISTENING, FREE",
@@ -70,6 +72,7 @@ class SharedPortTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldMoveTheNodesWhenTheSentinelsAreGivenTheirPorts() {
         try (RedisDeployment deployment = start("--sentinel=orders", "--sentinel-port=" + (first + 1))) {
@@ -115,6 +118,7 @@ class SharedPortTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {"--standalone --port", "--sentinel --port 0 --sentinel-port", "--standalone --port 0 --api-port"

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,6 +36,7 @@ class UpCommandTest {
         home = directory.resolve("home");
     }
 
+    @Tag("slow")
     @Test
     void shouldLogTheFailoverOnceWhenAMasterIsIsolated() throws Exception {
         try (Invocation up = up("--json", "--console", "--no-open", "--node-timeout", "2s")) {
@@ -131,6 +133,7 @@ class UpCommandTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNameTheOldMasterAsOdownWhenStatusRunsDuringASentinelFailover() throws Exception {
         try (Invocation up = up("--json", "--sentinel", "--replicas", "2", "--node-timeout", "3s")) {

@@ -105,6 +105,7 @@ class BackupTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "chronicle={0}")
     @ValueSource(booleans = {false, true})
     void shouldRestoreAConsistentStateWhenClientsWroteDuringTheBackup(boolean chronicle) throws Exception {

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class EdgeOptionsTest {
                         .toList());
     }
 
+    @Tag("slow")
     @Test
     void shouldHaveTheEffectOfTheBuilderMethodWhenAnOptionIsSet() {
         examples().forEach((settings, calls) -> {

@@ -77,6 +77,7 @@ class FullDiskTest {
     }
 
     /** The injected fault also fails writes into the padding, as a copy-on-write file system does. */
+    @Tag("slow")
     @Test
     void shouldServeTheOtherKeysWhenAnExecutedWriteCannotBeStored() {
         start("everysec");

@@ -147,6 +147,7 @@ class UpstreamHostNameTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "central.test, 127.0.0.1,   central.test, true",

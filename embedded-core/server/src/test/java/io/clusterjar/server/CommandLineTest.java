@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class CommandLineTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldStartANodePerFileWhenOptionsAndStandardInputAddDirectives() throws Exception {
         List<Integer> ports = ForkedServer.freePorts(2);

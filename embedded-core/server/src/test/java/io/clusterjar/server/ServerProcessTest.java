@@ -141,6 +141,7 @@ class ServerProcessTest {
     /**
      * Sentinel runs CONFIG REWRITE after a failover, so that a restarted master does not replicate from the old one.
      */
+    @Tag("slow")
     @Test
     void shouldPersistReplicaofOnConfigRewrite() throws Exception {
         int port = port();
@@ -279,6 +280,7 @@ class ServerProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportPortInUse() throws Exception {
         try (java.net.ServerSocket taken = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -114,6 +115,7 @@ class BackgroundWorkTest {
         assertThat(worker(app).tookMs).hasSize(2);
     }
 
+    @Tag("slow")
     @SimulatedApplication(value = Worker.class, deployment = STANDALONE, replicas = 1, seeds = "1")
     void shouldConvergeWhenWritesNeverStop(Instances apps, Run run) {
         Instance app = apps.any();

@@ -81,6 +81,7 @@ class CallReportTest {
                 .toList();
     }
 
+    @Tag("slow")
     @Test
     void shouldFailTheLastSeedWhenNoRequestsOverlappedAndNoFaultMetOne() {
         assertThat(failuresOf("sequential"))

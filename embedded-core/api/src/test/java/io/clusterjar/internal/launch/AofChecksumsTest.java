@@ -176,6 +176,7 @@ class AofChecksumsTest {
         assertKeysSurviveAnotherRestart(4);
     }
 
+    @Tag("slow")
     @Test
     void shouldRefuseAManifestThatHasLostAnyPart() {
         write(edge);

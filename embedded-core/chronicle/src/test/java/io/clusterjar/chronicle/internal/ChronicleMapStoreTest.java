@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -80,6 +81,7 @@ class ChronicleMapStoreTest {
         assertThat(files()).isEqualTo(1);
     }
 
+    @Tag("slow")
     @Test
     void shouldCreateAnotherMapWhenOneIsFull() throws IOException {
         BlobStore blobs = opener.create();
@@ -97,6 +99,7 @@ class ChronicleMapStoreTest {
         assertAllPresent(blobs);
     }
 
+    @Tag("slow")
     @Test
     void shouldAcceptMoreAndSmallerChunksThanExpected() {
         BlobStore blobs = opener.create();

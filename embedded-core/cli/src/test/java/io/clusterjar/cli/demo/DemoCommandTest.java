@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class DemoCommandTest {
         assertThat(err.toString(UTF_8)).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void shouldFailWhenTheRequestedTimelineCannotBeWritten() throws IOException {
         Path page = Files.createFile(directory.resolve("file")).resolve("page.html");

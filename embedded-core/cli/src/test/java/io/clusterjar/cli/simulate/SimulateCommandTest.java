@@ -148,6 +148,7 @@ class SimulateCommandTest {
         assertThat(passed.get("passed").asBoolean()).isTrue();
     }
 
+    @Tag("slow")
     @Test
     void shouldExcuseTheLossWhenAPlanFileHasAByteOrderMarkAndCrlf() throws IOException {
         Path plan = Files.writeString(directory.resolve("plan"), "\uFEFF# split\r\n@500+4000 cut node-1 rest\r\n");
@@ -160,6 +161,7 @@ class SimulateCommandTest {
         assertThat(Json.parse(result.out()).at("/coverage/elected").asInt()).isEqualTo(1);
     }
 
+    @Tag("slow")
     @Test
     void shouldFailOverWhenSentinelsAreSimulated() throws IOException {
         Result result = simulate("--sentinel --seeds 1 --workload register --json " + SPLIT_BRAIN);
@@ -168,6 +170,7 @@ class SimulateCommandTest {
         assertThat(Json.parse(result.out()).get("coverage").toString()).contains("switch-master");
     }
 
+    @Tag("slow")
     @Test
     void shouldOnlyWarnWhenTheTimelineCannotBeWritten() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));

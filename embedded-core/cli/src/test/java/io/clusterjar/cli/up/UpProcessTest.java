@@ -52,6 +52,7 @@ class UpProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReturnTheExitCodeWhenTheCommandHasUsedTheDeployment() throws Exception {
         ProcessBuilder tool = tool(up("--standalone", Probe.command("report")));

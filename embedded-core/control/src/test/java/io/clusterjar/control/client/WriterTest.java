@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,6 +261,7 @@ class WriterTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReconnectWhenAStandaloneMasterWithTlsRestartsOrChanges() {
         EmbeddedRedis redis =

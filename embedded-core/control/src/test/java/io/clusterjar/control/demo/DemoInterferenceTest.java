@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Interferes with the demos, and compares their narration and verdict with the nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class DemoInterferenceTest {
     /** The number of interferences, taken in turn, that follow each step. 19 runs every combination. */
     private static final int PER_STEP = Integer.getInteger("clusterjar.test.interferences", 6);
@@ -74,7 +75,6 @@ class DemoInterferenceTest {
         return cases;
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("everyStep")
     void shouldAgreeWithTheNodesWhenTheViewerInterferesAfterAnyStep(String demo, int steps, Interference interference) {

@@ -65,6 +65,7 @@ class FailoverRoutesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldPromoteNamedReplicaWhenSentinelsMonitorSeveral() {
         EmbeddedSentinel redis = EmbeddedSentinel.builder()

@@ -115,6 +115,7 @@ class OperationRoutesTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"opened", "taken"})
     void shouldKeepClockSettingsWhenAllFaultsAreHealed(String step) {

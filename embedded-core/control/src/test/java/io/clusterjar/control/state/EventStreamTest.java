@@ -101,6 +101,7 @@ class EventStreamTest {
                 .isEqualTo("Last-Event-ID");
     }
 
+    @Tag("slow")
     @Test
     void shouldSendGapWhenEventsWereEvicted() {
         long cursor = timeline.cursor();

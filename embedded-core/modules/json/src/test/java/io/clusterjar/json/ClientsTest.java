@@ -125,6 +125,7 @@ class ClientsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLetLettuceAppendToARootArrayWithoutAPath() {
         try (io.lettuce.core.RedisClient client = io.lettuce.core.RedisClient.create(redis.uri())) {

@@ -3,9 +3,11 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backup pauses the writes of all shards, so that their snapshots belong together. */
+@Tag("slow")
 class BackupPauseTest extends TransferFixture {
     @Test
     void shouldHaveAStateThatExistedWhenEachRequestIsSlow() throws IOException {

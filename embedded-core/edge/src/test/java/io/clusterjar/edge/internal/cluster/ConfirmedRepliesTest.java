@@ -70,6 +70,7 @@ class ConfirmedRepliesTest {
         return site.cluster.network().isolate(site.nodes(site.machineOf(master)));
     }
 
+    @Tag("slow")
     @Test
     void shouldNeedAFreshMajorityWhenAConfirmedCommandChangesNothing() {
         start(false, 3);

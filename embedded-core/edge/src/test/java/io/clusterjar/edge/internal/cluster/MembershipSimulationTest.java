@@ -42,6 +42,7 @@ class MembershipSimulationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNotWaitForAHandoverWhenTheReplicaIsDown() throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {

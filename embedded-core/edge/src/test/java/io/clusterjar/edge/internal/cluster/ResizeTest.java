@@ -77,6 +77,7 @@ class ResizeTest {
                 .text();
     }
 
+    @Tag("slow")
     @Test
     void shouldMoveLargeValuesTtlsAndEveryDatabase() {
         try (ResizedSite run = new ResizedSite(

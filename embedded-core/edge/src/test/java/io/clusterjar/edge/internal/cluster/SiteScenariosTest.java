@@ -123,6 +123,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldFailOverWithinASecondWhenTheConnectionIsRefused() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {

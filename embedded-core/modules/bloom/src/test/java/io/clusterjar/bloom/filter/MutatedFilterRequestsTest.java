@@ -7,11 +7,13 @@ import io.clusterjar.testing.replay.RequestFuzzer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends mutations of the recorded requests for Bloom and cuckoo filters. */
+@Tag("slow")
 class MutatedFilterRequestsTest {
     @ParameterizedTest
     @CsvSource({"BF., bloom.txt", "CF., cuckoo.txt"})

@@ -48,6 +48,7 @@ class TimeoutTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReturnAPartialResultWhenShardsTimeOut() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()

@@ -4,6 +4,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,12 +68,21 @@ enum EdgeFixture {
         return release.resolve((name() + "-" + ending).toLowerCase(Locale.ROOT) + ".zip");
     }
 
-    /** Returns the stored archives of this kind. A directory between releases has only the kinds that changed. */
+    /**
+     * Returns the stored archives of this kind. A directory between releases has only the kinds that changed. A quick
+     * run has both endings only for the last directory.
+     */
     List<Arguments> releasesAndEndings() throws IOException {
-        try (Stream<Path> releases = Files.list(Path.of("edge-fixtures"))) {
-            return releases.filter(release -> Files.exists(archive(release, Ending.CLOSED)))
+        try (Stream<Path> directories = Files.list(Path.of("edge-fixtures"))) {
+            List<Path> releases = directories
+                    .filter(release -> Files.exists(archive(release, Ending.CLOSED)))
                     .sorted()
-                    .flatMap(release -> Stream.of(Ending.values()).map(ending -> Arguments.of(release, ending)))
+                    .toList();
+            return releases.stream()
+                    .flatMap(release -> Stream.of(Ending.values())
+                            .filter(ending ->
+                                    !Tier.isQuick() || ending == Ending.KILLED || release.equals(releases.getLast()))
+                            .map(ending -> Arguments.of(release, ending)))
                     .toList();
         }
     }

@@ -73,6 +73,7 @@ class StoredDataTest {
     }
 
     /** This is how a JDK that cannot run Chronicle Map opens the data. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("chronicleFixtures")
     void shouldLoadTheAofWhenChronicleStorageIsTurnedOff(Path release, Fixture fixture) throws IOException {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * election or delay an ACK on real servers, so a scenario passes there if one of {@value #ATTEMPTS} runs matches in
  * every step.
  */
+@Tag("slow")
 class LinkFaultsLikeRedisTest {
     private static final int ATTEMPTS = 4;
 
@@ -57,7 +58,6 @@ class LinkFaultsLikeRedisTest {
     }
 
     /** The executable is a setting of the JVM, so only the scenarios of one version run at the same time. */
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("realVersions")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each node")

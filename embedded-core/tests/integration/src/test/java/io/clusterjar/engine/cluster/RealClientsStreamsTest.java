@@ -25,6 +25,7 @@ import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.resps.StreamEntry;
 
 @SuppressWarnings("deprecation") // most applications still use JedisCluster
+@Tag("slow")
 class RealClientsStreamsTest {
     private static final Map<String, StreamEntryID> NEW = Map.of("orders", StreamEntryID.UNRECEIVED_ENTRY);
 
@@ -68,7 +69,6 @@ class RealClientsStreamsTest {
     }
 
     @Test
-    @Tag("slow")
     @SuppressWarnings("unchecked") // Lettuce has generic varargs
     void shouldLetLettuceClaimPendingEntries() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start()) {

@@ -12,6 +12,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class ValkeyElectionTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"false, 0, 120", "true, 490, 1120"})
     void shouldSkipTheDelayOnlyWhenEverySiblingReportsTheFailure(boolean siblingIsDown, long minMs, long maxMs) {

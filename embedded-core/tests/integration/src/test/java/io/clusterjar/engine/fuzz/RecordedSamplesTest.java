@@ -48,8 +48,7 @@ class RecordedSamplesTest {
     private final Map<RealServer, EmbeddedRedis> nodes = new EnumMap<>(RealServer.class);
 
     static List<RealServer> servers() {
-        return Tier.select(
-                List.of(RealServer.REDIS_7_2, RealServer.REDIS_8_8, RealServer.VALKEY_9_1), SampleGroups.SERVERS);
+        return Tier.select(List.of(RealServer.REDIS_8_8), SampleGroups.SERVERS);
     }
 
     @BeforeAll

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -283,6 +284,7 @@ class LoadingLikeRedisTest {
         assertThat(disk.read("dump.rdb")).isEqualTo(Files.readAllBytes(home.resolve("dump.rdb")));
     }
 
+    @Tag("slow")
     @Test
     void shouldLoadAnAofIncrementally() throws IOException {
         Object written;

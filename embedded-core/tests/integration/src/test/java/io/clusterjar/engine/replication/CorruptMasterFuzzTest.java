@@ -21,6 +21,7 @@ import io.clusterjar.testing.ByteMutator;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dclusterjar.test.inputs=N} runs N / 1000 connections, but at least 300.
  */
+@Tag("slow")
 class CorruptMasterFuzzTest {
     private static final long CONNECTIONS = Math.max(300, Long.getLong("clusterjar.test.inputs", 0) / 1000);
     private static final int ROUNDS_PER_REPLICA = 100;

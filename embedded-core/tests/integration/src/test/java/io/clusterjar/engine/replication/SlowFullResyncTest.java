@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests slow full resyncs with concurrent writes and link failures. */
+@Tag("slow")
 class SlowFullResyncTest {
     private EmbeddedRedis redis;
     private ClusterNode master;
@@ -80,7 +81,6 @@ class SlowFullResyncTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldRestartTheResyncWhenTheLinkIsReset() {
         redis.network().allLinks().bandwidth(2_000_000);
         startReplication();
@@ -92,7 +92,6 @@ class SlowFullResyncTest {
         assertReplicated();
     }
 
-    @Tag("slow")
     @Test
     void shouldHonourRdbKeySaveDelay() {
         master.execute("CONFIG", "SET", "rdb-key-save-delay", "100000"); // 2 seconds for 20 keys

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -75,6 +76,7 @@ class StreamReplicationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldHoldTheSameStreamsWhenBothAreEmbedded() {
         try (EmbeddedRedis first = EmbeddedRedis.builder()

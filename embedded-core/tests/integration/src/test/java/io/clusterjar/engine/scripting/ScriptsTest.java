@@ -84,6 +84,7 @@ class ScriptsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldMakeInProcessCallsWaitForScript() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** predixy recovers from random faults. {@code -Dclusterjar.test.seeds=N} sets the number of seeds of each pool. */
+@Tag("slow")
 class PredixyRandomFaultsTest extends ProxyScenario {
     private static final int FAULT_SECONDS = 60;
 
