@@ -82,8 +82,8 @@ final class JsonBinder {
         } catch (JacksonException e) {
             // Jackson appends its source description and the names of its own options, and calls a field a property.
             throw malformed(e.getOriginalMessage()
-                    .replaceFirst(
-                            "(?s)( \\(start marker| \\(for \\w+ starting|: enable `|: hexadecimal|, from `).*", "")
+                    .replaceFirst("(?s)( \\(start marker| \\(for \\w+ starting|: enable `|: hexadecimal).*", "")
+                    .replaceFirst(", from `[^`]*`", "")
                     .replace("property name", "field name"));
         }
     }

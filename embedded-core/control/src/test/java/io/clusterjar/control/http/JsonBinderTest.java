@@ -85,6 +85,11 @@ class JsonBinderTest {
     }
 
     @Test
+    void shouldStateTheLimitWhenANumberIsTooLong() {
+        assertThat(refusal("{'id':" + "1".repeat(101) + "}")).hasMessageEndingWith("exceeds the maximum allowed (100)");
+    }
+
+    @Test
     void shouldSayFieldWhenJacksonSaysProperty() {
         assertThat(refusal("{text:1}")).hasMessageEndingWith("was expecting double-quote to start field name");
     }
