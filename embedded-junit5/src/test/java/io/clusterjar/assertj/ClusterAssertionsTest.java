@@ -130,7 +130,6 @@ class ClusterAssertionsTest {
                 .withCauseInstanceOf(AssertionError.class);
     }
 
-    @Tag("slow")
     @Test
     void shouldCollectFailuresWhenSoft(
             EmbeddedCluster cluster, @Master(KEY) ClusterNode master, @Replica(KEY) ClusterNode replica) {

@@ -104,7 +104,6 @@ class LockAndSessionLibrariesTest {
         return sessions;
     }
 
-    @Tag("slow")
     @Test
     void shouldFindAndEndSessionsOfSpringSession() {
         RedisIndexedSessionRepository sessions = startSessions();

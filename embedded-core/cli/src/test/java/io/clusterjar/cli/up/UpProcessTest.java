@@ -52,7 +52,6 @@ class UpProcessTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void shouldReturnTheExitCodeWhenTheCommandHasUsedTheDeployment() throws Exception {
         ProcessBuilder tool = tool(up("--standalone", Probe.command("report")));
