@@ -1,12 +1,17 @@
 package io.clusterjar.junit5;
 
 import io.lettuce.core.RedisChannelHandler;
+import io.lettuce.core.RedisChannelWriter;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.ClusterPushHandler;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.StatefulRedisClusterConnectionImpl;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.cluster.topology.ClusterTopologyRefresh;
+import io.lettuce.core.codec.RedisCodec;
+import io.lettuce.core.json.JsonParser;
 import io.lettuce.core.resource.ClientResources;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A Lettuce cluster client that shuts down without logging. Lettuce logs stack traces if it is shut down during a
@@ -43,6 +49,16 @@ final class LettuceClusterClient extends RedisClusterClient {
     protected ClusterTopologyRefresh createTopologyRefresh() {
         ClusterTopologyRefresh refresh = super.createTopologyRefresh();
         return (seeds, connectTimeout, discovery) -> loader.load(refresh, seeds, connectTimeout, discovery);
+    }
+
+    @Override
+    protected <V, K> StatefulRedisClusterConnectionImpl<K, V> newStatefulRedisClusterConnection(
+            RedisChannelWriter writer,
+            ClusterPushHandler pushHandler,
+            RedisCodec<K, V> codec,
+            Duration timeout,
+            Supplier<JsonParser> parser) {
+        return new LettuceClusterConnection<>(writer, pushHandler, codec, timeout, parser);
     }
 
     /** Prefers the views that know the latest election. Lettuce itself does not compare configuration epochs. */

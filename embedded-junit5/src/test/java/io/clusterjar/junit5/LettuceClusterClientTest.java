@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -36,6 +37,37 @@ class LettuceClusterClientTest {
                     .hasSize(5)
                     .doesNotContain(master.port());
         });
+    }
+
+    @Test
+    @RedisCluster(replicas = 1)
+    void shouldResendACommandInFlightWhenItsNodeLeavesTheTopology(EmbeddedCluster cluster, RedisClusterClient client) {
+        client.setOptions(ClusterClientOptions.create());
+        var connection = client.connect();
+        connection.sync().set("key", "old");
+        cluster.await().replicated();
+        ClusterNode master = cluster.masterOf("key");
+        master.execute("CLIENT", "PAUSE", "600000", "WRITE");
+        RedisFuture<String> write = connection.async().set("key", "new");
+        cluster.await()
+                .until(
+                        "the write waits",
+                        () -> master.execute("INFO", "clients").toString().contains("blocked_clients:1"));
+
+        cluster.network()
+                .partition(
+                        List.of(master),
+                        cluster.nodes().stream()
+                                .filter(node -> !node.equals(master))
+                                .toList());
+        cluster.await().fastForward().masterOf("key").isNot(master);
+        cluster.await().untilAsserted(() -> {
+            client.refreshPartitions();
+            assertThat(client.getPartitions()).hasSize(5);
+        });
+
+        assertThat(cluster.await().resultOf(write)).isEqualTo("OK");
+        assertThat(connection.sync().get("key")).isEqualTo("new");
     }
 
     @Test
