@@ -112,7 +112,7 @@ class ConfirmingClientTest {
         for (EdgeRedisBuilder replica : List.of(
                 EdgeRedis.builder(directory).replicaOf(Upstream.at("127.0.0.1", 1)),
                 EdgeRedis.builder(directory).configFile(file))) {
-            assertThat(MachineLauncher.configOf(replica.settings()).confirmsReplies())
+            assertThat(MachineLauncher.configOf(replica.settings()).edge().confirmsReplies())
                     .isFalse();
             assertThatIllegalArgumentException()
                     .isThrownBy(replica.confirmReplies(true)::start)

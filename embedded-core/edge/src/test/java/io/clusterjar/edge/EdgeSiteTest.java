@@ -44,7 +44,8 @@ class EdgeSiteTest {
         try (EdgeSite site = EdgeSite.start(options())) {
             assertThat(site.nodes(0)).hasSize(3);
             assertThat(site.machine(0).machine().nodes())
-                    .allMatch(node -> node.managedNode().definition().config().confirmsReplies());
+                    .allMatch(node ->
+                            node.managedNode().definition().config().edge().confirmsReplies());
 
             site.deployment().clock().freeze();
 

@@ -119,7 +119,7 @@ record Operations(Deployment deployment, boolean step) {
 
     /** Refuses other nodes, which resolve no name through the virtual network. */
     private Fault dns(Server node, FaultValue fault) {
-        if (node.managedNode().config().siteCopies() == 0) {
+        if (node.managedNode().config().edge().siteCopies() == 0) {
             throw new ClusterjarException("dns needs the machines of an EdgeSite, but " + node.name()
                     + " is a node of a test deployment. Use a partition instead");
         }

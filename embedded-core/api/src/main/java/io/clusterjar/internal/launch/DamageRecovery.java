@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.node.DamagedFiles;
@@ -29,7 +30,7 @@ public final class DamageRecovery {
     /** Checks the files of a node that is about to be launched. */
     void beforeLaunch(ManagedNode node) {
         ServerConfig config = node.definition().config();
-        if (config.protectsData()) {
+        if (config.edge().protectsData()) {
             report(node, STARTS_EMPTY, new DamagedFiles(node.disk(), config).resume());
             DamageCheck check = new DamageCheck(node.disk(), config);
             String damage = check.inspect();
@@ -45,7 +46,7 @@ public final class DamageRecovery {
         try {
             return node.instance().load();
         } catch (RuntimeException e) {
-            String damage = node.definition().config().protectsData() ? DamageCheck.damageOf(e) : null;
+            String damage = node.definition().config().edge().protectsData() ? DamageCheck.damageOf(e) : null;
             if (damage == null) {
                 throw e;
             }
@@ -59,7 +60,10 @@ public final class DamageRecovery {
 
     private void setAside(ManagedNode node, String damage, @Nullable Throwable cause) {
         DamagedFiles files = new DamagedFiles(node.disk(), node.definition().config());
-        if (!node.definition().config().continuesAfterDamage()) {
+        ServerConfig config = node.definition().config();
+        boolean hasOtherCopy = config.edge().siteCopies() > 0
+                || !config.text(ConfigKey.REPLICAOF).isEmpty();
+        if (!hasOtherCopy && !config.edge().keepsDataBeforeDamage()) {
             throw new IllegalStateException(
                     damage + ". No other node has this data, so " + node.name() + " does not start empty. Restore a"
                             + " backup with restoreReplacing(..), or move "
@@ -71,9 +75,7 @@ public final class DamageRecovery {
                             + " times. Check the disk, and remove " + files.location(),
                     cause);
         }
-        String rest = cause != null && node.definition().config().keepsDataBeforeDamage()
-                ? files.setAsideFromDamage(damage)
-                : null;
+        String rest = cause != null && config.edge().keepsDataBeforeDamage() ? files.setAsideFromDamage(damage) : null;
         if (rest != null) {
             report(node, "starts with the data before the damage: ", rest);
         } else {

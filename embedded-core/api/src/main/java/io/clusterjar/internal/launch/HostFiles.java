@@ -134,7 +134,7 @@ public final class HostFiles {
             if (CONFIG_FILES.contains(name)) {
                 warnings.add(ignored
                         + "Set parameters with config(..) or sentinelConfig(..), or load it with configFile(..).");
-            } else if (first.config().protectsData()) {
+            } else if (first.config().edge().protectsData()) {
                 if (name.matches(REDIS_FILE) || isDataFile(first.config(), name)) {
                     warnings.add(ignored + "A machine loads only the files of its nodes, and those of its options.");
                 }

@@ -200,7 +200,7 @@ public final class LinkVerifier {
      */
     private static void requireUser(ManagedNode server, String purpose, Predicate<DryRun> suffices) {
         Origins origins = origins(server);
-        if (origins.aclFile().isEmpty() || server.definition().config().protectsData()) {
+        if (origins.aclFile().isEmpty() || server.definition().config().edge().protectsData()) {
             return;
         }
         List<DryRun> users = server.redisNode()

@@ -14,7 +14,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.StartFailedException;
-import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class AofChecksumsTest {
     private static final String INCREMENT = increment(1);
 
-    private final ProtectedNode edge = new ProtectedNode(EmbeddedRedis.builder(), ServerConfig::protectData);
+    private final ProtectedNode edge = new ProtectedNode(
+            EmbeddedRedis.builder(), config -> config.edge(new EdgeSettings.Machine(false, null, false)));
     private final ClusterNode node = edge.node;
 
     @AfterEach

@@ -14,6 +14,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.node.DamagedFiles;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
@@ -32,8 +33,8 @@ class DamageRecoveryTest {
     private static final String NODES = "nodes.conf";
     private static final String PROMISE = "promise";
 
-    private final ProtectedNode edge =
-            new ProtectedNode(EmbeddedCluster.builder().unformed(1), config -> config.joinSite(3));
+    private final ProtectedNode edge = new ProtectedNode(
+            EmbeddedCluster.builder().unformed(1), config -> config.edge(new EdgeSettings.Site(3, false, null)));
     private final ClusterNode node = edge.node;
     private Object id;
     private Map<String, byte[]> intact;
@@ -196,7 +197,8 @@ class DamageRecoveryTest {
     @Test
     void shouldRefuseAndMoveNothingWhenIntactFilesNeedAnotherVersion() {
         try (ProtectedNode newer = new ProtectedNode(
-                EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8), config -> config.joinSite(3))) {
+                EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8),
+                config -> config.edge(new EdgeSettings.Site(3, false, null)))) {
             newer.node.execute("HSETEX", "hash", "EX", "100", "FIELDS", "1", "field", "value");
 
             assertNeedsAnotherVersion(with(intact, increment(1), newer.disk.read(increment(1))));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.engine.config.EdgeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +32,7 @@ class LinkedDirectoryTest {
 
     private ProtectedNode start() {
         return new ProtectedNode(EmbeddedRedis.builder().directory(directory), config -> {
-            config.protectData();
-            config.continueAfterDamage();
+            config.edge(new EdgeSettings.Machine(false, null, true));
         });
     }
 

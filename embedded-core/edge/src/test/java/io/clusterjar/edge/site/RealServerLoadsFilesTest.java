@@ -9,6 +9,7 @@ import io.clusterjar.Storage;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.TieredSource;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -76,7 +77,8 @@ class RealServerLoadsFilesTest {
                 .engine(NodeEngine.EMBEDDED)
                 .storage(Storage.directory(directory))
                 .config("appendonly", "yes");
-        Handles.settings(builder).addCompletion(resolved -> resolved.config().joinSite(1));
+        Handles.settings(builder)
+                .addCompletion(resolved -> resolved.config().edge(new EdgeSettings.Site(1, false, null)));
         String id;
         try (EmbeddedCluster cluster = builder.start()) {
             try (var driver = cluster.nodes().get(0).client()) {

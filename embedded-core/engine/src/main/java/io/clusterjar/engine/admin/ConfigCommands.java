@@ -44,7 +44,9 @@ final class ConfigCommands {
 
     /** An edge machine shows no password, because each of them can be its login to a central server. */
     private static boolean isHidden(ServerConfig config, String name) {
-        return config.protectsData() && ServerConfig.isSensitive(name) && config.find(name) != ConfigKey.MASTERUSER;
+        return config.edge().protectsData()
+                && ServerConfig.isSensitive(name)
+                && config.find(name) != ConfigKey.MASTERUSER;
     }
 
     static CallOutcome set(NodeRole role, Call call) {
@@ -71,7 +73,7 @@ final class ConfigCommands {
 
     static CallOutcome rewrite(AccessControl access, EngineCall call, ServerHost host) {
         String path = call.config().filePath();
-        if (call.config().protectsData()) {
+        if (call.config().edge().protectsData()) {
             throw new CommandError("ERR An edge machine refuses CONFIG REWRITE, because it never writes its"
                     + " configuration. Change its options or its configuration file, and restart the machine");
         } else if (path == null) {

@@ -163,7 +163,7 @@ public final class ConfiguredUsers {
 
     /** A node of a machine has only a copy of the user's ACL file, which the next start replaces. */
     private void refuseOnEdgeMachine(String subcommand) {
-        if (env.config().protectsData()) {
+        if (env.config().edge().protectsData()) {
             throw new CommandError("ERR An edge machine refuses ACL " + subcommand + ", because it reads its users"
                     + " only at its start. Change its ACL file or its password option, and restart the machine");
         }

@@ -368,7 +368,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
     void runCron() {
         try {
             stateMachine.onCron(env.steadyClock().nowMs());
-            if (config.siteCopies() > 0) {
+            if (config.edge().siteCopies() > 0) {
                 followMovedMaster();
                 host.guard().onCron();
             }

@@ -118,7 +118,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void saveNodes(byte[] content, boolean fsync) {
-        boolean protects = env.config().protectsData();
+        boolean protects = env.config().edge().protectsData();
         disk.replace(nodesFile(), protects ? NodesFileCheck.withChecksum(content) : content, fsync || protects);
         trace.onSaved();
     }
@@ -257,7 +257,7 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void deleteAllData() {
         dataset.history().onFlushed();
-        if (env.config().siteCopies() > 0) {
+        if (env.config().edge().siteCopies() > 0) {
             dataset.flush(); // otherwise a restart would load the keys as those of an unfinished migration
         } else {
             dataset.clear();
@@ -319,7 +319,7 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void reconcileSlotsWithData(ClusterState state) {
         KnownNode myself = state.myself();
-        boolean inSite = env.config().siteCopies() > 0;
+        boolean inSite = env.config().edge().siteCopies() > 0;
         if (!myself.isMaster() || !hasKeys() || (inSite && dataset.libraries().siteLibrary() != null)) {
             return;
         }

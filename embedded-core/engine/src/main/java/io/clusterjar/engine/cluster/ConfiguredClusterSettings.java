@@ -49,12 +49,12 @@ final class ConfiguredClusterSettings implements ClusterSettings {
 
     @Override
     public boolean sharesClock() {
-        return !config.protectsData();
+        return !config.edge().protectsData();
     }
 
     @Override
     public boolean isSite() {
-        return config.siteCopies() > 0;
+        return config.edge().siteCopies() > 0;
     }
 
     @Override

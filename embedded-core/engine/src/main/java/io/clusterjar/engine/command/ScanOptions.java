@@ -76,7 +76,7 @@ public final class ScanOptions {
      * because a fork depends only on the seed. Edge nodes share one origin, so their scans survive a failover.
      */
     public static int origin(Call call) {
-        return call.config().protectsData()
+        return call.config().edge().protectsData()
                 ? 0
                 : (int) call.random().fork("scan").nextLong();
     }

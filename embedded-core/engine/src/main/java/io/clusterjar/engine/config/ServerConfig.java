@@ -65,16 +65,12 @@ public final class ServerConfig {
     /** If true, unsupported parameters are accepted. */
     private boolean lenient;
 
-    private boolean protectsData;
+    private EdgeSettings edge = EdgeSettings.None.INSTANCE;
     private @Nullable MachineLink machineLink;
     private LostEvents lostEvents = new LostEvents();
     private @Nullable SimulatedDisk simulatedDisk;
-    private boolean continuesAfterDamage;
-    private int siteCopies;
-    private boolean confirmsReplies;
     private String loopbackBind = "";
     private LocalHosts localHosts = LocalHosts.NONE;
-    private @Nullable QueueLimits outboxLimits;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
 
@@ -101,16 +97,12 @@ public final class ServerConfig {
         latin1Values = other.latin1Values;
         injectedBug = other.injectedBug;
         lenient = other.lenient;
-        protectsData = other.protectsData;
+        edge = other.edge;
         machineLink = other.machineLink;
         lostEvents = other.lostEvents;
         simulatedDisk = other.simulatedDisk;
-        continuesAfterDamage = other.continuesAfterDamage;
-        siteCopies = other.siteCopies;
-        confirmsReplies = other.confirmsReplies;
         loopbackBind = other.loopbackBind;
         localHosts = other.localHosts;
-        outboxLimits = other.outboxLimits;
         changedProfile = other.changedProfile;
         imported = other.imported;
         modules = other.modules == null ? null : new ModuleSettings(other.modules);
@@ -189,16 +181,12 @@ public final class ServerConfig {
         converted.workingDirectory = workingDirectory;
         converted.latin1Values = latin1Values;
         converted.injectedBug = injectedBug;
-        converted.protectsData = protectsData;
+        converted.edge = edge;
         converted.machineLink = machineLink;
         converted.lostEvents = lostEvents;
         converted.simulatedDisk = simulatedDisk;
-        converted.continuesAfterDamage = continuesAfterDamage;
-        converted.siteCopies = siteCopies;
-        converted.confirmsReplies = confirmsReplies;
         converted.loopbackBind = loopbackBind;
         converted.localHosts = localHosts;
-        converted.outboxLimits = outboxLimits;
         return converted;
     }
 
@@ -217,13 +205,9 @@ public final class ServerConfig {
                 && imported.hasSameEffect(other.imported)
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
-                && protectsData == other.protectsData
+                && edge.equals(other.edge)
                 && Objects.equals(simulatedDisk, other.simulatedDisk)
-                && continuesAfterDamage == other.continuesAfterDamage
-                && siteCopies == other.siteCopies
-                && confirmsReplies == other.confirmsReplies
                 && loopbackBind.equals(other.loopbackBind)
-                && Objects.equals(outboxLimits, other.outboxLimits)
                 && injectedBug == other.injectedBug;
     }
 
@@ -245,46 +229,12 @@ public final class ServerConfig {
         affected.forEach(Listener::run);
     }
 
-    /** Applies the rules of an edge machine, which puts its data before Redis' behaviour. */
-    public void protectData() {
-        protectsData = true;
+    public void edge(EdgeSettings settings) {
+        edge = settings;
     }
 
-    public boolean protectsData() {
-        return protectsData;
-    }
-
-    /** Returns true for the node of an edge machine without peers. Its master, if any, is a central server. */
-    public boolean isSingleMachine() {
-        return protectsData && siteCopies == 0 && !flag(ConfigKey.CLUSTER_ENABLED);
-    }
-
-    /** Lets an edge node start with what precedes the damage in its files, although no other node has the rest. */
-    public void continueAfterDamage() {
-        continuesAfterDamage = true;
-    }
-
-    /** Returns true after {@link #continueAfterDamage}. */
-    public boolean keepsDataBeforeDamage() {
-        return continuesAfterDamage;
-    }
-
-    /** Returns true if this edge node sets damaged files aside, and false if it refuses to start. */
-    public boolean continuesAfterDamage() {
-        return continuesAfterDamage
-                || siteCopies > 0
-                || !text(ConfigKey.REPLICAOF).isEmpty();
-    }
-
-    /** Makes this a node of an edge site, in which each shard has {@code copies} nodes. Implies {@link #protectData}. */
-    public void joinSite(int copies) {
-        protectsData = true;
-        siteCopies = copies;
-    }
-
-    /** Returns the number of copies of each shard, or 0 outside an edge site. */
-    public int siteCopies() {
-        return siteCopies;
+    public EdgeSettings edge() {
+        return edge;
     }
 
     /** Records a value of {@code bind} whose names all resolve to loopback addresses. A node cannot look that up. */
@@ -308,29 +258,6 @@ public final class ServerConfig {
     /** Returns the parameter with which a node of this mode announces its host. */
     public ConfigKey announcedHostKey() {
         return flag(ConfigKey.CLUSTER_ENABLED) ? ConfigKey.CLUSTER_ANNOUNCE_IP : ConfigKey.REPLICA_ANNOUNCE_IP;
-    }
-
-    /** Makes the master of an edge machine hold each reply until a majority of the copies has confirmed it. */
-    public void confirmsReplies(boolean enabled) {
-        confirmsReplies = enabled;
-    }
-
-    public boolean confirmsReplies() {
-        return confirmsReplies;
-    }
-
-    /** Returns true for an edge machine that confirms its replies and has no peer to take over. */
-    public boolean confirmsAlone() {
-        return confirmsReplies && siteCopies() == 0;
-    }
-
-    /** Lets an edge node queue events with its writes. Null means that its machine would not deliver them. */
-    public void outboxLimits(@Nullable QueueLimits limits) {
-        outboxLimits = limits;
-    }
-
-    public @Nullable QueueLimits outboxLimits() {
-        return outboxLimits;
     }
 
     public void simulatedDisk(SimulatedDisk disk) {

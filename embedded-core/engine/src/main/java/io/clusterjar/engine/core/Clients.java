@@ -112,7 +112,7 @@ public final class Clients {
 
     /** Returns true if an edge node, whose replies can wait for an fsync or a confirmation, has more for a client. */
     boolean owesReplies(Connection client) {
-        return env.config().protectsData()
+        return env.options().answersHalfClosed()
                 && client.kind() == Caller.Kind.CLIENT
                 && (client.out.length() > 0 || client.awaitsRound() || hasPendingWork(client));
     }

@@ -31,8 +31,7 @@ public final class CommandTable {
     /** The commands that {@code rename-command} has not disabled. Null unless a command is renamed. */
     private @Nullable List<Command> enabled;
 
-    /** True on a node of an edge site, which propagates further commands by itself. */
-    private boolean inSite;
+    private boolean propagatesResizes;
 
     private List<String> moduleCategories = List.of();
 
@@ -120,7 +119,7 @@ public final class CommandTable {
         Command command = find(args);
         boolean migrates =
                 command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));
-        boolean resizes = command == null && inSite && (args.is(0, "function") || args.is(0, "flushall"));
+        boolean resizes = command == null && propagatesResizes && (args.is(0, "function") || args.is(0, "flushall"));
         return migrates || resizes ? findOriginal(args) : command;
     }
 
@@ -141,8 +140,8 @@ public final class CommandTable {
      * @throws InvalidRenameException if a command does not exist or the new name is taken; it names the file and line
      *     of an imported directive
      */
-    public void rename(ServerConfig config) {
-        inSite = config.siteCopies() > 0;
+    public void rename(ServerConfig config, CoreOptions options) {
+        propagatesResizes = options.propagatesResizes();
         List<CommandRename> renamings = config.commandRenames();
         List<String> locations = config.imported().origins().renames();
         if (renamings.isEmpty()) {

@@ -45,7 +45,15 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
 
     /** Creates an empty engine with only the transaction commands, and starts its cron. */
     public Engine(NodeEnvironment.Ports ports, ServerConfig config) {
-        this(ports, config, config.flag(ConfigKey.CLUSTER_ENABLED) ? ServerMode.CLUSTER : ServerMode.STANDALONE);
+        this(ports, config, CoreOptions.REDIS);
+    }
+
+    public Engine(NodeEnvironment.Ports ports, ServerConfig config, CoreOptions options) {
+        this(
+                ports,
+                config,
+                config.flag(ConfigKey.CLUSTER_ENABLED) ? ServerMode.CLUSTER : ServerMode.STANDALONE,
+                options);
     }
 
     /**
@@ -53,8 +61,12 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
      * registration of a name wins.
      */
     public Engine(NodeEnvironment.Ports ports, ServerConfig config, ServerMode mode) {
+        this(ports, config, mode, CoreOptions.REDIS);
+    }
+
+    private Engine(NodeEnvironment.Ports ports, ServerConfig config, ServerMode mode, CoreOptions options) {
         Settings settings = new Settings(config, this);
-        env = new NodeEnvironment(ports, config, settings, mode);
+        env = new NodeEnvironment(ports, config, settings, mode, options);
         commands = new CommandTable(
                 config.profile(), COMMAND_SLOTS, mode == ServerMode.SENTINEL ? CommandFlag.SENTINEL : 0);
         access = new AccessControl(config, commands.byOriginalNames());
@@ -82,7 +94,7 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
                 ports.random().fork("evict"));
 
         CallerChecks.addTo(checks, settings, access, commands);
-        checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses, config));
+        checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses, options.readsUseStream()));
         memoryCheck = new MemoryCheck(
                 env.time(), ports.memory(), checks, eviction, env.config().profile());
         checks.set(CommandCheck.Stage.MEMORY, memoryCheck);

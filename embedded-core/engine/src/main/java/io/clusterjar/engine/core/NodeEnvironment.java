@@ -21,12 +21,14 @@ public final class NodeEnvironment {
     private final ServerConfig config;
     private final Settings settings;
     private final ServerMode mode;
+    private final CoreOptions options;
     private final NodeTime time;
     private final Stats stats = new Stats();
 
-    NodeEnvironment(Ports ports, ServerConfig config, Settings settings, ServerMode mode) {
+    NodeEnvironment(Ports ports, ServerConfig config, Settings settings, ServerMode mode, CoreOptions options) {
+        this.options = options;
         clock = ports.clock();
-        steadyClock = config.protectsData() ? clock.steady() : clock;
+        steadyClock = options.steadyTimeouts() ? clock.steady() : clock;
         timers = ports.timers();
         random = ports.random();
         memory = ports.memory();
@@ -110,5 +112,9 @@ public final class NodeEnvironment {
 
     public long monotonicMs() {
         return time.monotonicMs();
+    }
+
+    public CoreOptions options() {
+        return options;
     }
 }

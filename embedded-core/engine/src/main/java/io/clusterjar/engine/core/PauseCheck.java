@@ -1,7 +1,6 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.CommandFlag;
-import io.clusterjar.engine.config.ServerConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The check for client pauses. It runs late, so that a request that would be rejected does not wait. */
@@ -10,10 +9,10 @@ final class PauseCheck implements CommandCheck {
             Rejection.of("ERR clients are paused, and a call without a client connection cannot wait");
 
     private final Pauses pauses;
-    private final ServerConfig config;
+    private final boolean readsUseStream;
 
-    PauseCheck(Pauses pauses, ServerConfig config) {
-        this.config = config;
+    PauseCheck(Pauses pauses, boolean readsUseStream) {
+        this.readsUseStream = readsUseStream;
         this.pauses = pauses;
     }
 
@@ -37,6 +36,6 @@ final class PauseCheck implements CommandCheck {
 
     /** A confirmed read waits like a write. After a handover it then gets a redirect instead of a closed connection. */
     private boolean needsStream(Request request) {
-        return config.confirmsReplies() && pauses.stopsStream() && HeldReplies.usesData(request.command());
+        return readsUseStream && pauses.stopsStream() && HeldReplies.usesData(request.command());
     }
 }

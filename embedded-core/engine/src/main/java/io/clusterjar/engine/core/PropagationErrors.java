@@ -31,7 +31,7 @@ final class PropagationErrors {
      * @throws PropagationPanicException if the node is configured to stop
      */
     void fromMaster(Connection master, @Nullable Command command, String error) {
-        master.needsFullResync |= env.config().siteCopies() > 0;
+        master.needsFullResync |= env.options().failedWrites() == CoreOptions.FailedWrites.RESYNC;
         boolean panics = behavior().equals("panic")
                 || (behavior().equals("panic-on-replicas") && env.settings().replicaReadOnly);
         String source = env.config().profile().has(PersistenceFeature.VALKEY_NAMES) ? "primary" : "master";
@@ -44,7 +44,7 @@ final class PropagationErrors {
      * @param command null if the command is unknown
      */
     void stopBefore(Connection master, @Nullable Command command, String name, String error) {
-        if (env.config().isSingleMachine()
+        if (env.options().failedWrites() == CoreOptions.FailedWrites.STOP
                 && !master.isStreamEnded()
                 && (command == null || FailedCommand.canAffectData(command.spec(), error))) {
             master.failedCommand = new FailedCommand(FailedCommand.printable(name), error.startsWith("OOM"), false);

@@ -51,7 +51,7 @@ public final class DamageCheck {
         if (hadAof && !aof.exists()) {
             return missing(aof);
         }
-        String damage = config.siteCopies() > 0 ? inspectIdentity(aof, files) : null;
+        String damage = config.edge().siteCopies() > 0 ? inspectIdentity(aof, files) : null;
         return damage == null ? null : printable(damage);
     }
 
@@ -87,7 +87,7 @@ public final class DamageCheck {
 
     /** Creates the files that {@link #inspect} expects once the node has run. */
     public void prepare() {
-        if (config.siteCopies() > 0 && disk.read(PromiseFile.NAME) == null) {
+        if (config.edge().siteCopies() > 0 && disk.read(PromiseFile.NAME) == null) {
             PromiseFile.write(disk, Ballot.NONE);
         }
     }

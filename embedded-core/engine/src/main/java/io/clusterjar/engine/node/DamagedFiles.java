@@ -1,7 +1,7 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.persistence.aof.AofPrefix;
+import io.clusterjar.engine.persistence.aof.checked.AofPrefix;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.site.DamageMarker;
 import io.clusterjar.engine.site.backup.ResyncBackupFile;
@@ -137,7 +137,7 @@ public final class DamagedFiles {
     }
 
     private String finish(String set, String reason) {
-        if (config.siteCopies() > 0) {
+        if (config.edge().siteCopies() > 0) {
             DamageMarker.create(disk);
         }
         for (String file : disk.list()) {

@@ -8,11 +8,13 @@ import io.clusterjar.engine.cluster.ClusterTrace;
 import io.clusterjar.engine.cluster.KeyMigrator;
 import io.clusterjar.engine.cluster.SlotDataCommands;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.CoreOptions;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.ExecutionState;
@@ -20,7 +22,9 @@ import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
+import io.clusterjar.engine.persistence.aof.AofFormat;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.persistence.aof.checked.CheckedFormat;
 import io.clusterjar.engine.persistence.offheap.Checkpoints;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
@@ -81,9 +85,11 @@ final class NodeParts {
         this.trace = trace;
         disk = ports.disk();
         limitDatabasesInClusterMode();
+        EdgeSettings edge = config.edge();
         engine = new Engine(
                 new NodeEnvironment.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory(), trace),
-                config);
+                config,
+                edge.protectsData() ? EdgeRules.coreOptions(edge) : CoreOptions.REDIS);
         NodeEnvironment env = engine.env();
         Dataset dataset = engine.dataset();
         ExecutionState execution = engine.execution();
@@ -114,6 +120,7 @@ final class NodeParts {
                 env, dataset, execution, role, conditions, snapshotWriter, loading, ports.disk(), replication);
         dataset.attachPersistence(saving);
         table.addOnFirstUse(saving, "server");
+        AofFormat format = edge.protectsData() ? EdgeRules.aofFormat(edge, env, disk) : AofFormat.PLAIN;
         aof = new AppendOnlyFile(
                 env,
                 dataset,
@@ -127,6 +134,7 @@ final class NodeParts {
                 snapshotWriter,
                 saving,
                 ports.disk(),
+                format,
                 replication);
         replication.setFsyncedOffsetSource(new LongSupplier() {
             @Override
@@ -181,16 +189,16 @@ final class NodeParts {
             table.addOnFirstUse(new ClusterCommandSource(null, migrations, env), "cluster", "generic");
         }
         installLaterClusterFeatures();
-        installGuard(ports.net());
-        transfers = config.protectsData() || config.siteCopies() > 0
-                ? new Transfers(engine, replication, snapshotWriter, disk)
-                : null;
+        if (edge.protectsData()) {
+            installGuard(ports.net(), (CheckedFormat) format);
+        }
+        transfers = edge.protectsData() ? new Transfers(engine, replication, snapshotWriter, disk) : null;
         if (transfers != null) {
             replication.addMachineRequests(transfers::run);
         }
         ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
         modules = config.hasModules() ? new ModuleHost(engine, commands.info(), cluster, ports.net()) : null;
-        table.rename(config);
+        table.rename(config, env.options());
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
         loading.setStartupLoad(
@@ -214,8 +222,8 @@ final class NodeParts {
         }
     }
 
-    private void installGuard(Net net) {
-        if (cluster != null && config.siteCopies() > 0) {
+    private void installGuard(Net net, CheckedFormat format) {
+        if (cluster != null && config.edge().siteCopies() > 0) {
             admission = new Admission(cluster, commands.runId(), disk, engine.env());
             site = new SiteGuard(
                     engine,
@@ -223,6 +231,7 @@ final class NodeParts {
                     cluster,
                     replication,
                     aof,
+                    format,
                     disk,
                     scripts,
                     admission,
@@ -231,7 +240,7 @@ final class NodeParts {
             cluster.setGuard(site);
             AdminGuard.install(engine, cluster, replication);
             replication.addMachineRequests(admission::run);
-        } else if (config.protectsData()) {
+        } else {
             replication.setGuard(new MachineGuard(engine, replication, aof, snapshotWriter, disk));
         }
         MachineLink machine = config.machineLink();

@@ -113,7 +113,7 @@ public final class RedisNode implements RedisInstance {
         startupLoader = null;
         started = true;
         loaded.complete();
-        if (parts.config.protectsData() && parts.aof.isEnabled() && parts.aof.canShutDown()) {
+        if (parts.config.edge().protectsData() && parts.aof.isEnabled() && parts.aof.canShutDown()) {
             DamageCheck.markAof(parts.disk, parts.trace);
         }
         parts.saving.start();

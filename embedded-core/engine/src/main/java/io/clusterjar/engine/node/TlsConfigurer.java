@@ -2,6 +2,7 @@ package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigListener;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Net;
@@ -114,7 +115,7 @@ public final class TlsConfigurer implements ConfigListener {
                 config.flag(ConfigKey.TLS_PREFER_SERVER_CIPHERS),
                 new TlsSettings.SessionCache(sessions, config.integer(ConfigKey.TLS_SESSION_CACHE_TIMEOUT)),
                 master,
-                master == null ? config.isSingleMachine() : master.verifiesHost());
+                master == null ? config.edge() instanceof EdgeSettings.Machine : master.verifiesHost());
     }
 
     private static KeyFiles keyFiles(ServerConfig config, ConfigKey certificate, ConfigKey key, ConfigKey password) {

@@ -23,10 +23,10 @@ final class UnsafeSettings {
             found.add("needs the parameter " + unmet.key().configName() + " " + unmet.value() + ", because otherwise "
                     + unmet.risk());
         }
-        if (config.siteCopies() > 0) {
+        if (config.edge().siteCopies() > 0) {
             return found;
         }
-        if (config.confirmsReplies() && parts.replication.isReplica()) {
+        if (config.edge().confirmsReplies() && parts.replication.isReplica()) {
             found.add("does not confirm its replies, because it is a replica. Send REPLICAOF NO ONE, or restart it with"
                     + " replicaOf (--replica-of)");
         }

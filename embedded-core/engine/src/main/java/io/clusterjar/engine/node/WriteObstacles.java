@@ -46,7 +46,7 @@ public record WriteObstacles(
 
     /** Returns {@link #NONE} for the node of a test deployment, because monitoring must not affect its heap. */
     static WriteObstacles of(NodeParts parts) {
-        if (!parts.config.protectsData()) {
+        if (!parts.config.edge().protectsData()) {
             return NONE;
         }
         Engine engine = parts.engine;
@@ -61,7 +61,7 @@ public record WriteObstacles(
                 RestoreNote.of(engine.dataset().databases()),
                 guard != null && guard.countStrandedEvents() > 0,
                 UnsafeSettings.of(parts),
-                parts.config.siteCopies() > 0 && engine.env().stats().evictedKeys > 0);
+                parts.config.edge().siteCopies() > 0 && engine.env().stats().evictedKeys > 0);
     }
 
     private static @Nullable Pause longestPause(Pauses pauses) {

@@ -143,8 +143,8 @@ final class FullResyncs {
         PendingSnapshot current = pending;
         if (current == null || replication.replicas().rdbDialect(link) != current.dialect) {
             return false;
-        } else if (replication.config().siteCopies() > 0) {
-            return false; // the replica may have confirmed writes that this snapshot lacks
+        } else if (replication.guard() != null && !replication.guard().sharesSnapshots()) {
+            return false;
         }
         for (ReplicaLink other : current.links) {
             if (!other.rdbOnly() || link.rdbOnly()) {

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.replication;
 
-import io.clusterjar.engine.client.RespLink;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
@@ -14,11 +13,6 @@ import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.net.Transport;
-import io.clusterjar.engine.profile.ClusterFeature;
-import io.clusterjar.engine.profile.PersistenceFeature;
-import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.protocol.RespProtocolException;
-import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.engine.util.SafeLog;
@@ -31,24 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's connection to its master, from the handshake through the RDB transfer to the command stream.
  *
- * <p>An instance covers one connection attempt; {@link Owner} creates a new one after a failure. The handshake follows
- * Redis' {@code syncWithMaster}.
+ * <p>An instance covers one connection attempt; {@link Owner} creates a new one after a failure.
  */
 final class MasterLink implements StreamHandler {
     /** The maximum length of a handshake reply. */
     static final int MAX_LINE_BYTES = 1024;
-
-    /** The same for a replica with a guard, whose replies list nodes. */
-    private static final int MAX_GUARD_LINE_BYTES = 4096;
-
-    /** The same for the reply to {@code HELLO}, which lists the master's modules. */
-    private static final int MAX_IDENTITY_BYTES = 16 * 1024;
-
-    /** The prefix of the failure reason when the master of an edge machine without peers is a cluster node. */
-    static final String CLUSTER_REFUSED = "The upstream server is a cluster node";
-
-    /** The prefix of the failure reason when the master rejects {@code AUTH}. */
-    static final String AUTH_FAILED = "Unable to AUTH to MASTER: ";
 
     enum State {
         CONNECTING("connecting"),
@@ -87,6 +68,10 @@ final class MasterLink implements StreamHandler {
 
         /** Returns the cluster node ID that the master must have, or null to accept any server at its address. */
         default @Nullable String expectedMasterId() {
+            return null;
+        }
+
+        default ReplicationGuard.@Nullable Handshake newHandshake() {
             return null;
         }
 
@@ -168,17 +153,16 @@ final class MasterLink implements StreamHandler {
     private final Owner owner;
     private final Address master;
     private final Stream stream;
-    /** Handles requests and replies until {@code PSYNC} is answered. */
-    private final RespLink handshake;
+    private final MasterHandshake handshake;
 
     private final StringBuilder line = new StringBuilder();
     private State state = State.CONNECTING;
-    private MasterIdentity identity = MasterIdentity.UNKNOWN;
+
     private @Nullable String masterId;
     private long masterOffset;
     private @Nullable RdbReceiver rdbReceiver;
     private long lastIoMs;
-    private boolean psyncSent;
+
     private boolean received;
     private boolean needsSnapshot;
     private boolean wasConnected;
@@ -197,16 +181,12 @@ final class MasterLink implements StreamHandler {
         this.lastIoMs = owner.nowMs();
         boolean tls = owner.config().flag(ConfigKey.TLS_REPLICATION);
         Listener endpoint = new Listener(master, StreamPlane.REPLICATION, tls ? Transport.TLS : Transport.TCP);
-        this.handshake = new RespLink(net.connect(endpoint, this), new HandshakeListener());
-        this.stream = handshake.stream();
+        this.stream = net.connect(endpoint, this);
+        this.handshake = new MasterHandshake(this, owner, stream);
     }
 
     Address master() {
         return master;
-    }
-
-    MasterIdentity identity() {
-        return identity;
     }
 
     Stream stream() {
@@ -241,7 +221,7 @@ final class MasterLink implements StreamHandler {
 
     /** Returns true once {@code PSYNC} has been sent. */
     boolean psyncSent() {
-        return psyncSent;
+        return handshake.psyncSent();
     }
 
     /** Returns true if this link has ever been in sync. */
@@ -251,7 +231,7 @@ final class MasterLink implements StreamHandler {
 
     /** Returns true while the master delays its reply to {@code PSYNC}, and sends keepalives instead. */
     boolean awaitsSnapshot() {
-        return state == State.HANDSHAKE && psyncSent && owner.nowMs() - lastIoMs <= 2 * Replication.CRON_PERIOD_MS;
+        return state == State.HANDSHAKE && psyncSent() && owner.nowMs() - lastIoMs <= 2 * Replication.CRON_PERIOD_MS;
     }
 
     /** Returns true if this closed link has needed a full resync, and has not completed it. */
@@ -281,7 +261,7 @@ final class MasterLink implements StreamHandler {
         stream.write(out.buffer(), 0, out.length());
     }
 
-    private static void command(RespWriter out, String... args) {
+    static void command(RespWriter out, String... args) {
         out.array(args.length);
         for (String arg : args) {
             out.bulk(arg);
@@ -296,7 +276,7 @@ final class MasterLink implements StreamHandler {
 
     private void markClosed() {
         state = State.CLOSED;
-        handshake.detach();
+        handshake.close();
         RdbReceiver unfinished = rdbReceiver;
         rdbReceiver = null;
         if (unfinished != null) {
@@ -318,8 +298,7 @@ final class MasterLink implements StreamHandler {
         lastIoMs = owner.nowMs();
         state = State.HANDSHAKE;
         try {
-            handshake.onOpen(opened);
-            request(Step.PING, "PING");
+            handshake.start(opened);
         } catch (OutOfMemoryError e) {
             onOutOfMemory(e);
         }
@@ -339,7 +318,7 @@ final class MasterLink implements StreamHandler {
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
         lastIoMs = owner.nowMs();
-        received |= psyncSent;
+        received |= psyncSent();
         int at = offset;
         int end = offset + length;
         while (at < end && state != State.CLOSED && state != State.CONNECTED) {
@@ -363,7 +342,7 @@ final class MasterLink implements StreamHandler {
         if (state == State.TRANSFER) {
             return rdbReceiver == null ? readLine(bytes, at, end) : receive(bytes, at, end);
         }
-        onHandshakeData(from, bytes, at, end - at);
+        handshake.onData(from, bytes, at, end - at);
         return end - at;
     }
 
@@ -375,15 +354,6 @@ final class MasterLink implements StreamHandler {
         owner.awaitMemory();
         drop("out of memory during the handshake with master " + master);
         SafeLog.log(owner.log(), "Out of memory during the handshake with the master; retrying", error);
-    }
-
-    private void onHandshakeData(Stream from, byte[] bytes, int offset, int length) {
-        handshake.onData(from, bytes, offset, length);
-        int unguardedLimit = owner.config().isSingleMachine() ? MAX_IDENTITY_BYTES : MAX_LINE_BYTES;
-        int limit = owner.guard() == null ? unguardedLimit : MAX_GUARD_LINE_BYTES;
-        if (state == State.HANDSHAKE && handshake.bufferedBytes() > limit) {
-            drop("line of more than " + limit + " bytes from master " + master);
-        }
     }
 
     /** Consumes bytes up to the end of a line and returns their number. */
@@ -410,189 +380,12 @@ final class MasterLink implements StreamHandler {
         return end - from;
     }
 
-    // ---- handshake
+    // ---- resync
 
-    /** The requests of the handshake. */
-    private enum Step {
-        PING,
-        AUTH,
-        MASTER_ID,
-        OPTION,
-        LAST_OPTION,
-        FIRST_OF_GUARD,
-        SECOND_OF_GUARD,
-        HELLO,
-        INFO,
-        PSYNC
-    }
-
-    private void request(Step step, String... args) {
-        handshake.submit(new RespLink.Request() {
-            @Override
-            public void write(RespWriter out) {
-                command(out, args);
-            }
-
-            @Override
-            public void onReply(RespValue reply, int missing) {
-                if (state == State.HANDSHAKE) {
-                    onHandshakeReply(step, reply);
-                }
-            }
-        });
-    }
-
-    private void onHandshakeReply(Step step, RespValue reply) {
-        switch (step) {
-            case PING -> onPingReply(reply);
-            case AUTH -> onAuthReply(reply);
-            case MASTER_ID -> onMasterIdReply(reply);
-            case OPTION -> {} // an old master may not know the option
-            case LAST_OPTION, FIRST_OF_GUARD, SECOND_OF_GUARD -> continueAfter(step, text(reply));
-            case HELLO -> onHelloReply(reply);
-            case INFO -> onIdentified(MasterIdentity.ofInfo(reply));
-            case PSYNC -> onPsyncReply(reply);
-        }
-    }
-
-    private void onHelloReply(RespValue reply) {
-        if (reply instanceof RespValue.ErrorReply) {
-            request(Step.INFO, "INFO", "cluster");
-        } else {
-            onIdentified(MasterIdentity.ofHello(reply));
-        }
-    }
-
-    private void onIdentified(MasterIdentity found) {
-        identity = found;
-        if (found.isCluster()) {
-            drop(CLUSTER_REFUSED + ", which has only the keys of its own slots. The replica keeps its data. Name a"
-                    + " standalone server in replicaOf(..), clusterjar.edge.replica-of, --replica-of or replicaof");
-        } else {
-            request(Step.PSYNC, psync());
-        }
-    }
-
-    /** Sends {@code PSYNC}, after the requests of an edge node. */
-    private void continueAfter(Step step, String reply) {
-        ReplicationGuard.Replica guard = owner.guard();
-        if (owner.config().isSingleMachine()) {
-            request(Step.HELLO, "HELLO", "2");
-            return;
-        } else if (guard != null && step == Step.LAST_OPTION) {
-            request(Step.FIRST_OF_GUARD, guard.firstRequest().toArray(new String[0]));
-            return;
-        } else if (guard != null) {
-            ReplicationGuard.Replica.Step next =
-                    step == Step.FIRST_OF_GUARD ? guard.onFirstReply(reply) : guard.onSecondReply(reply);
-            if (!next.refusal().isEmpty()) {
-                drop(next.refusal());
-                return;
-            } else if (!next.request().isEmpty()) {
-                request(Step.SECOND_OF_GUARD, next.request().toArray(new String[0]));
-                return;
-            }
-        }
-        request(Step.PSYNC, psync());
-    }
-
-    private void onPingReply(RespValue reply) {
-        boolean alive = reply instanceof RespValue.Status
-                || reply instanceof RespValue.ErrorReply error
-                        && (error.code().equals("NOAUTH")
-                                || error.code().equals("NOPERM")
-                                || error.text().startsWith("ERR operation not permitted"));
-        if (!alive) {
-            drop("Error reply to PING from master: '" + text(reply) + "'");
-            return;
-        }
-        owner.log().progress("Master replied to PING, replication can continue...");
-        String password = owner.config().text(ConfigKey.MASTERAUTH);
-        if (!password.isEmpty()) {
-            String user = owner.config().text(ConfigKey.MASTERUSER);
-            String[] args = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
-            request(Step.AUTH, args);
-        }
-        if (owner.expectedMasterId() != null) {
-            request(Step.MASTER_ID, "CLUSTER", "MYID");
-        }
-
-        request(Step.OPTION, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
-        String ip = announcedHost();
-        if (!ip.isEmpty()) {
-            request(Step.OPTION, "REPLCONF", "ip-address", ip);
-        }
-        ServerProfile profile = owner.config().profile();
-        String nodeId = profile.has(ClusterFeature.SHUTDOWN_FAILOVER) ? owner.clusterNodeId() : null;
-        if (nodeId != null) {
-            request(Step.OPTION, "REPLCONF", "SET-CLUSTER-NODE-ID", nodeId);
-        }
-
-        boolean sendsVersion = profile.has(PersistenceFeature.REPLICA_VERSION);
-        request(sendsVersion ? Step.OPTION : Step.LAST_OPTION, "REPLCONF", "capa", "eof", "capa", "psync2");
-        if (sendsVersion) {
-            request(Step.LAST_OPTION, "REPLCONF", "version", profile.version());
-        }
-    }
-
-    /**
-     * Returns the host that the master must list, or an empty string for the source address. In a test cluster, a link
-     * to a local host has a loopback source, where a real server's link has that host.
-     */
-    private String announcedHost() {
-        ServerConfig config = owner.config();
-        String host = config.text(config.announcedHostKey());
-        String configured = config.text(ConfigKey.REPLICA_ANNOUNCE_IP);
-        return configured.isEmpty() && config.localHosts().contains(host) ? host : configured;
-    }
-
-    private int announcedPort() {
-        ServerConfig config = owner.config();
-        int announced = config.integer(ConfigKey.REPLICA_ANNOUNCE_PORT);
-        boolean tls = config.flag(ConfigKey.TLS_REPLICATION) && config.integer(ConfigKey.TLS_PORT) != 0;
-        return announced != 0 ? announced : config.integer(tls ? ConfigKey.TLS_PORT : ConfigKey.PORT);
-    }
-
-    private String[] psync() {
-        psyncSent = true;
-        String next = Long.toString(owner.nextOffset());
-        owner.log()
-                .progress(
-                        owner.nextOffset() < 0
-                                ? "Partial resynchronization not possible (no cached master)"
-                                : "Trying a partial resynchronization (request " + owner.replicationId() + ":" + next
-                                        + ").");
-        return owner.isFailoverInProgress()
-                ? new String[] {"PSYNC", owner.replicationId(), next, "FAILOVER"}
-                : new String[] {"PSYNC", owner.replicationId(), next};
-    }
-
-    private void onAuthReply(RespValue reply) {
-        if (reply instanceof RespValue.ErrorReply) {
-            String error = text(reply);
-            int echo = error.indexOf(", with args beginning with"); // a master without AUTH quotes the password
-            drop(AUTH_FAILED + (echo < 0 ? error : error.substring(0, echo)));
-        }
-    }
-
-    private void onMasterIdReply(RespValue reply) {
-        String expected = owner.expectedMasterId();
-        if (reply instanceof RespValue.Bulk id && !id.text().equals(expected)) {
-            drop("The node at " + master + " is no longer my master " + expected + ". Keeping my data");
-        }
-    }
-
-    private void onPsyncReply(RespValue reply) {
-        byte[] rest = handshake.detach();
-        handlePsyncReply(text(reply));
+    /** Continues with the reply to {@code PSYNC}, and the bytes that have followed it. */
+    void onPsyncReply(String text, byte[] rest) {
+        handlePsyncReply(text);
         onData(stream, rest, 0, rest.length);
-    }
-
-    /** Returns the text of a status, or of an error with its leading {@code -}. Empty for any other reply. */
-    private static String text(RespValue reply) {
-        return reply instanceof RespValue.Status status
-                ? status.text()
-                : reply instanceof RespValue.ErrorReply error ? "-" + error.text() : "";
     }
 
     private void handlePsyncReply(String text) {
@@ -761,17 +554,6 @@ final class MasterLink implements StreamHandler {
         String reason = deferredCloseReason;
         if (reason != null && !owner.hasPendingCommands()) {
             drop(reason);
-        }
-    }
-
-    /** Handshake callbacks. {@code onEnd} is empty because the link receives the stream's close event directly. */
-    private final class HandshakeListener implements RespLink.Owner {
-        @Override
-        public void onEnd(CloseCause cause) {}
-
-        @Override
-        public void onProtocolError(RespProtocolException error) {
-            drop("protocol error from master " + master + ": " + error.getMessage());
         }
     }
 }

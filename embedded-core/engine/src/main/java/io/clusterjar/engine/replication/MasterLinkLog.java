@@ -91,8 +91,8 @@ final class MasterLinkLog {
 
     /** Logs the end of a link. The replica retries every second, so a refusal warns only once. */
     void lost(String reason, boolean wasConnected) {
-        boolean denied = reason.startsWith(MasterLink.AUTH_FAILED)
-                || reason.startsWith(MasterLink.CLUSTER_REFUSED)
+        boolean denied = reason.startsWith(MasterHandshake.AUTH_FAILED)
+                || reason.startsWith(ReplicationGuard.Handshake.CLUSTER_REFUSED)
                 || reason.contains("NOAUTH")
                 || reason.contains("NOPERM");
         if (denied && !reason.equals(authFailure)) {

@@ -17,6 +17,7 @@ import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.engine.util.SafeLog;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -344,6 +345,12 @@ final class ReplicaRole implements MasterLink.Owner {
         return guard == null ? null : guard.replica();
     }
 
+    @Override
+    public ReplicationGuard.@Nullable Handshake newHandshake() {
+        ReplicationGuard guard = replication.guard();
+        return guard == null ? null : guard.newHandshake();
+    }
+
     private @Nullable ResyncGuard resyncGuard() {
         ReplicationGuard guard = replication.guard();
         return guard == null ? null : guard.resync();
@@ -402,7 +409,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public boolean verifiesSnapshot() {
-        return config().protectsData() && hasData() && (resyncGuard() != null || !SnapshotLoading.swaps(config()));
+        return replication.guard() != null && hasData() && (resyncGuard() != null || !SnapshotLoading.swaps(config()));
     }
 
     private boolean hasData() {
@@ -620,18 +627,16 @@ final class ReplicaRole implements MasterLink.Owner {
 
     /** Closes the link for good. The offset stays before the command, so a restart can continue there. */
     private void stopBefore(FailedCommand failed, MasterLink source) {
-        String advice = StopAdvice.of(failed, config(), source.identity());
+        ReplicationGuard guard = Objects.requireNonNull(replication.guard());
         stopReason = "stopped replicating, because it cannot execute the replicated command " + failed.title()
-                + ". It keeps the data from before that command. " + advice;
+                + ". It keeps the data from before that command. " + guard.adviceFor(failed);
         if (env.monotonicMs() < catchUpEndMs) {
             dataCurrentAtMs = dataCurrentBeforeCatchUpMs;
         }
         source.drop("");
         linkFailure = "it cannot execute " + failed.title();
         log().warning("The replica has " + stopReason);
-        if (replication.guard() != null) {
-            replication.guard().onStopped(failed.needsUndo());
-        }
+        guard.onStopped(failed);
     }
 
     /**
@@ -666,7 +671,7 @@ final class ReplicaRole implements MasterLink.Owner {
         boolean psyncSent = link != null && link.psyncSent();
         linkLog.lost(reason, link != null && link.wasConnected());
         linkFailure = reason.isEmpty() ? null : reason;
-        boolean fruitless = config().protectsData() && relayedTotal == 0;
+        boolean fruitless = replication.guard() != null && relayedTotal == 0;
         if (fruitless && link != null && link.hasFailedSnapshot()) {
             backoff.onFailed(env.monotonicMs());
         }

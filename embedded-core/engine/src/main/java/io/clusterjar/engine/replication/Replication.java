@@ -273,6 +273,10 @@ public final class Replication
         return guard;
     }
 
+    boolean mayBePromoted() {
+        return guard == null || guard.mayBePromoted();
+    }
+
     public void addMachineRequests(Function<EngineCall, @Nullable CallOutcome> requests) {
         machineRequests.add(requests);
     }

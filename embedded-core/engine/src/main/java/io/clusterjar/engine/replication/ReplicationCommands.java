@@ -76,7 +76,7 @@ public final class ReplicationCommands implements CommandGroup {
         if (!replication.isReplica()) {
             throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
         }
-        if (env.config().isSingleMachine()) {
+        if (!replication.mayBePromoted()) {
             throw new CommandError("ERR An edge machine does not take over from its master. Use FAILOVER TO with"
                     + " another replica");
         }
@@ -157,11 +157,10 @@ public final class ReplicationCommands implements CommandGroup {
             }
             if (args.is(i, "getack")) {
                 ReplicationGuard.Replica rules = replication.replicaRole().guard();
-                if (rules != null && call.connection().kind() == Caller.Kind.MASTER) {
-                    rules.onGetAck(args.text(i + 1));
-                    if (replication.config().confirmsReplies() && args.is(i + 1, "fsync")) {
-                        return call.noReply(); // the master needs only the acknowledgement after the fsync
-                    }
+                if (rules != null
+                        && call.connection().kind() == Caller.Kind.MASTER
+                        && !rules.onGetAck(args.text(i + 1))) {
+                    return call.noReply();
                 }
                 replication.replicaRole().sendAck();
                 return call.noReply();

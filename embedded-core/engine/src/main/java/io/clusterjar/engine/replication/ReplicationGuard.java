@@ -3,6 +3,8 @@ package io.clusterjar.engine.replication;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.FailedCommand;
+import io.clusterjar.engine.protocol.RespValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,18 @@ public interface ReplicationGuard {
     /** Returns the queued events that this node cannot deliver, because its machine has no outbox. */
     long countStrandedEvents();
 
+    Handshake newHandshake();
+
+    /** Returns false if neither a sentinel nor {@code FAILOVER} may promote this node. */
+    default boolean mayBePromoted() {
+        return true;
+    }
+
+    /** Returns true if a replica may attach to a snapshot that another one has started. */
+    default boolean sharesSnapshots() {
+        return true;
+    }
+
     /** Returns null in a site, where a full resync replaces only a copy. */
     default @Nullable ResyncGuard resync() {
         return null;
@@ -37,12 +51,13 @@ public interface ReplicationGuard {
     /** Called after a resync, before the first command of the master runs. */
     default void beforeStream() {}
 
-    /**
-     * Called when a replica has stopped before a command of its master, and has closed the link.
-     *
-     * @param needsUndo true if the data in memory may have a part of that command's transaction
-     */
-    default void onStopped(boolean needsUndo) {}
+    /** Returns the remedy for a command of the master before which the replica has stopped. */
+    default String adviceFor(FailedCommand failed) {
+        return "";
+    }
+
+    /** Called when a replica has stopped before a command of its master, and has closed the link. */
+    default void onStopped(FailedCommand failed) {}
 
     default boolean mayFeed(Connection replica) {
         return true;
@@ -56,8 +71,11 @@ public interface ReplicationGuard {
         return null;
     }
 
-    /** Adds two requests to the handshake with a master, and follows the state of the data. */
-    interface Replica {
+    /** The requests that precede {@code PSYNC} on one connection. */
+    interface Handshake {
+        /** The prefix of the refusal of a master that is a cluster node. */
+        String CLUSTER_REFUSED = "The upstream server is a cluster node";
+
         /**
          * What follows a reply: another request, the end of the attempt, or else {@code PSYNC}.
          *
@@ -76,14 +94,24 @@ public interface ReplicationGuard {
             }
         }
 
-        boolean mayConnect();
+        /** Returns the text of a status, or of an error with its leading {@code -}. Empty for any other reply. */
+        static String text(RespValue reply) {
+            return reply instanceof RespValue.Status status
+                    ? status.text()
+                    : reply instanceof RespValue.ErrorReply error ? "-" + error.text() : "";
+        }
+
+        int maxReplyBytes();
 
         List<String> firstRequest();
 
-        /** Receives the text of a status reply, or of an error with its leading {@code -}. */
-        Step onFirstReply(String reply);
+        Step onReply(RespValue reply);
+    }
 
-        Step onSecondReply(String reply);
+    /** Follows the state of the data. */
+    interface Replica {
+
+        boolean mayConnect();
 
         /** Returns false if a snapshot as of this offset, which is -1 if unknown, must not replace the data. */
         boolean acceptsSnapshot(long offset);
@@ -97,8 +125,8 @@ public interface ReplicationGuard {
         /** Called when the command stream begins. */
         void onConnected();
 
-        /** Receives the argument of the master's {@code REPLCONF GETACK}. */
-        void onGetAck(String argument);
+        /** Receives the argument of the master's {@code REPLCONF GETACK}. Returns true to acknowledge at once. */
+        boolean onGetAck(String argument);
 
         /** Returns the term to add to {@code REPLCONF ACK}, or null. */
         @Nullable

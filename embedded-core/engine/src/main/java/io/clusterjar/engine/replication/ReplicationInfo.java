@@ -71,9 +71,9 @@ final class ReplicationInfo {
         if (!up) {
             out.add("master_link_down_since_seconds", role.lostAtMs() == 0 ? -1 : (nowMs - role.lostAtMs()) / 1000);
         }
-        // The sentinels of a central server must never promote an edge machine.
-        boolean isEdge = replication.config().isSingleMachine();
-        out.add("slave_priority", isEdge ? 0 : replication.config().number(ConfigKey.REPLICA_PRIORITY));
+        out.add(
+                "slave_priority",
+                replication.mayBePromoted() ? replication.config().number(ConfigKey.REPLICA_PRIORITY) : 0);
         out.add("slave_read_only", replication.config().flag(ConfigKey.REPLICA_READ_ONLY) ? 1 : 0);
         out.add("replica_announced", replication.config().flag(ConfigKey.REPLICA_ANNOUNCED) ? 1 : 0);
     }

@@ -42,7 +42,7 @@ final class SnapshotLoading {
             return SnapshotLoader.Mode.FLUSH_FIRST;
         }
         boolean wouldLoseWrites =
-                replication.config().protectsData() && !replication.config().flag(ConfigKey.REPLICA_READ_ONLY);
+                replication.guard() != null && !replication.config().flag(ConfigKey.REPLICA_READ_ONLY);
         return replication.replState().id().equalsIgnoreCase(id)
                         && !wouldLoseWrites
                         && !replication.loader().isHeld()

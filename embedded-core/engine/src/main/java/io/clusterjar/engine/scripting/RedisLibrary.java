@@ -341,7 +341,7 @@ final class RedisLibrary implements LazyFunction.Library {
         if ((flags & ~REPL_ALL) != 0) {
             throw error("Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
-        long targets = env.config().siteCopies() > 0 ? REPL_ALL : flags; // the copies of a site must stay equal
+        long targets = env.config().edge().siteCopies() > 0 ? REPL_ALL : flags; // the copies of a site must stay equal
         requireRun().caller.setTargets((targets & REPL_AOF) != 0, (targets & REPL_REPLICA) != 0);
     }
 

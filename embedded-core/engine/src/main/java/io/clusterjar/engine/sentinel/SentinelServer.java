@@ -9,6 +9,7 @@ import io.clusterjar.engine.config.ConfigRewriter;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.CoreOptions;
 import io.clusterjar.engine.core.DryRun;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -116,7 +117,7 @@ public final class SentinelServer implements CommandServer {
         stateMachine = newStateMachine();
         engine.commands().add(new SentinelCommands(this));
         commands = new EngineCommands(engine);
-        engine.commands().rename(config);
+        engine.commands().rename(config, CoreOptions.REDIS);
         TlsConfigurer.install(ports.net(), config, trace.nodeLog());
         listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
         String configuredPath = config.filePath();

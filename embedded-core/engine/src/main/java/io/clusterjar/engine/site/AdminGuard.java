@@ -118,7 +118,9 @@ public final class AdminGuard {
     }
 
     private static boolean protectsBus(ServerConfig config) {
-        return config.siteCopies() > 0 && config.flag(ConfigKey.TLS_CLUSTER) && !LaterDirective.allowsOpenBus(config);
+        return config.edge().siteCopies() > 0
+                && config.flag(ConfigKey.TLS_CLUSTER)
+                && !LaterDirective.allowsOpenBus(config);
     }
 
     private static void checkParameters(EngineCall call, String subject, List<AdminTable.Requirement> requirements) {

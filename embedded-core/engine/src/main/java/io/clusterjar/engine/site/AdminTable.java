@@ -154,7 +154,7 @@ public final class AdminTable {
 
     /** Returns the requirements that an edge node does not meet. A single machine needs only its AOF. */
     public static List<Requirement> unmetBy(ServerConfig config) {
-        List<Requirement> required = config.siteCopies() == 0 ? List.of(AOF) : REQUIREMENTS;
+        List<Requirement> required = config.edge().siteCopies() == 0 ? List.of(AOF) : REQUIREMENTS;
         return required.stream()
                 .filter(each -> config.flag(each.key()) != each.value().equals("yes"))
                 .toList();

@@ -2,9 +2,11 @@ package io.clusterjar.engine.site;
 
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.FailedCommand;
 import io.clusterjar.engine.core.PropagationPanicException;
 import io.clusterjar.engine.core.SkippedWrite;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
@@ -21,6 +23,8 @@ import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.site.events.FormerMasterEvents;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.Quorum;
+import io.clusterjar.engine.site.upstream.UpstreamHandshake;
+import io.clusterjar.engine.site.upstream.UpstreamLogin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class MachineGuard implements ReplicationGuard {
     private static final String CONFIRM = SiteRequest.CONFIRM + " ";
 
+    private final ServerConfig config;
     private final Memory memory;
     private final Dataset dataset;
     private final AppendOnlyFile aof;
@@ -37,9 +42,11 @@ public final class MachineGuard implements ReplicationGuard {
     private final FormerMasterEvents formerEvents;
     private final ResyncProtection resync;
     private final SkippedWrite skippedWrite;
+    private UpstreamHandshake handshake = new UpstreamHandshake();
 
     public MachineGuard(
             Engine engine, Replication replication, AppendOnlyFile aof, SnapshotWriter snapshots, Disk disk) {
+        config = engine.env().config();
         memory = engine.env().memory();
         dataset = engine.dataset();
         this.aof = aof;
@@ -51,7 +58,7 @@ public final class MachineGuard implements ReplicationGuard {
         skippedWrite = new SkippedWrite(engine.env(), disk);
         dataset.attachSkippedWrite(skippedWrite);
         UpstreamLogin.protect(engine);
-        if (engine.env().config().confirmsReplies()) {
+        if (engine.env().config().edge().confirmsReplies()) {
             AdminGuard.guardParameters(engine, "A machine that confirms its replies", List.of(AdminTable.AOF));
         }
     }
@@ -94,6 +101,17 @@ public final class MachineGuard implements ReplicationGuard {
     }
 
     @Override
+    public Handshake newHandshake() {
+        handshake = new UpstreamHandshake();
+        return handshake;
+    }
+
+    @Override
+    public boolean mayBePromoted() {
+        return false;
+    }
+
+    @Override
     public ResyncGuard resync() {
         return resync;
     }
@@ -111,8 +129,13 @@ public final class MachineGuard implements ReplicationGuard {
     }
 
     @Override
-    public void onStopped(boolean needsUndo) {
-        if (needsUndo && !aof.discardUnpropagated()) {
+    public String adviceFor(FailedCommand failed) {
+        return handshake.adviceFor(failed, config);
+    }
+
+    @Override
+    public void onStopped(FailedCommand failed) {
+        if (failed.needsUndo() && !aof.discardUnpropagated()) {
             throw new PropagationPanicException("The AOF is off or failing, so the replica cannot undo a transaction"
                     + " of its master that has failed. It restarts from its files");
         }

@@ -14,6 +14,7 @@ import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.persistence.aof.checked.CheckedFormat;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.replication.Replication;
@@ -84,6 +85,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             ClusterAgent cluster,
             Replication replication,
             AppendOnlyFile aof,
+            CheckedFormat format,
             Disk disk,
             ScriptingService scripts,
             Admission admission,
@@ -93,7 +95,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         this.admission = admission;
         this.cluster = cluster;
         this.replication = replication;
-        stored = new StoredCopy(disk, aof, replication, this::isLeading);
+        stored = new StoredCopy(disk, aof, format, replication, this::isLeading);
         copy = stored.copy();
         feed = new MasterFeed(engine, replication, copy, this::onTermEnded);
         master = feed.rules();
@@ -310,6 +312,17 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     }
 
     @Override
+    public Handshake newHandshake() {
+        return handshake.newAttempt();
+    }
+
+    /** A later replica may have confirmed writes that a running snapshot lacks. */
+    @Override
+    public boolean sharesSnapshots() {
+        return false;
+    }
+
+    @Override
     public Replica replica() {
         return handshake;
     }
@@ -389,7 +402,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
                         .status(status
                                 + field
                                 + StatusFlag.CONFIRMS_REPLIES.format(
-                                        engine.env().config().confirmsReplies())
+                                        engine.env().config().edge().confirmsReplies())
                                 + StatusFlag.RESTORING.format(
                                         engine.execution().pauses().isActive(Pauses.Purpose.RESTORE))
                                 + StatusFlag.UNCOMPARED.format(host.isUncompared()));

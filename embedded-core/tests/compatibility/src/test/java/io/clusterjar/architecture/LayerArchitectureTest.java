@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.check.ClusterListener;
 import io.clusterjar.check.Scene;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.LazyLogger;
@@ -205,5 +206,18 @@ class LayerArchitectureTest {
                     .forSubtype());
         }
         return any.as("call " + type.getSimpleName() + "." + String.join("/", methods));
+    }
+
+    /** The edge attaches through {@code AofFormat}, {@code ReplicationGuard} and {@code CoreOptions}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"persistence.aof", "replication", "core"})
+    void shouldKeepTheEdgeSettingsOutOfTheRedisCode(String name) {
+        noClasses()
+                .that()
+                .resideInAPackage(ENGINE + "." + name + "..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(EdgeSettings.class)
+                .check(CLASSES);
     }
 }

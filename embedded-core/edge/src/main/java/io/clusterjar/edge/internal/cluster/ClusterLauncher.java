@@ -11,6 +11,7 @@ import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.IpLiterals;
@@ -73,9 +74,9 @@ public final class ClusterLauncher {
     public static EmbeddedCluster startSite(MachineSettings settings, ClusterSettings cluster) {
         EmbeddedClusterBuilder builder =
                 siteBuilder(cluster).name(settings.name()).version(settings.version());
-        Handles.settings(builder).addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
-        Handles.settings(builder)
-                .addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsAsMaster()));
+        EdgeSettings edge =
+                new EdgeSettings.Site(cluster.nodeCount(), settings.confirmsAsMaster(), settings.outboxLimits());
+        Handles.settings(builder).addCompletion(resolved -> resolved.config().edge(edge));
         Handles.settings(builder).parameters().implementBusProtection();
         Handles.settings(builder).useFilesOfMachines();
         settings.modules().forEach(builder::modules);
@@ -114,7 +115,7 @@ public final class ClusterLauncher {
             throw new IllegalArgumentException("cluster-port is always 10000 above the client port. Remove it");
         }
         config.set(ConfigKey.CLUSTER_ALLOW_REPLICA_MIGRATION, false);
-        config.joinSite(cluster.nodeCount());
+        config.edge(config.edge().inSite(cluster.nodeCount()));
         if (!resolved.sets(ConfigKey.CLUSTER_NODE_TIMEOUT)) {
             config.set(ConfigKey.CLUSTER_NODE_TIMEOUT, NODE_TIMEOUT_MS);
         }

@@ -123,7 +123,7 @@ public final class DataDirectory {
     public static void prepareSite(MachineSettings settings, NodeSettings.Resolved resolved) {
         RedisFiles.requireNone(settings, resolved);
         ServerConfig config = resolved.config();
-        for (int node = 1; node <= config.siteCopies(); node++) {
+        for (int node = 1; node <= config.edge().siteCopies(); node++) {
             setSavedUsersAside(settings, config, settings.directory().resolve("node-" + node));
         }
     }

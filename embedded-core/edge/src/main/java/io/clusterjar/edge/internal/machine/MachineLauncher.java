@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.internal.settings.NodeSettings;
@@ -23,7 +24,7 @@ public final class MachineLauncher {
 
     /** Starts one standalone node that sets damaged files aside, although it has no master to recover from. */
     public static Machine startContinuingAfterDamage(MachineSettings settings) {
-        return start(settings, null, ServerConfig::continueAfterDamage, _ -> {});
+        return start(settings, null, config -> config.edge(new EdgeSettings.Machine(false, null, true)), _ -> {});
     }
 
     /**
@@ -80,7 +81,7 @@ public final class MachineLauncher {
         settings.modules().forEach(builder::modules);
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
-        nodeSettings.addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
+
         MachineLink link = new MachineLink();
         nodeSettings.addCompletion(resolved -> resolved.config().machineLink(link));
         for (Map.Entry<String, String> parameter : settings.parameters()) {

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.TlsSettings;
@@ -39,7 +40,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (!resolved.sets(ConfigKey.ENABLE_DEBUG_COMMAND)) {
             config.set(ConfigKey.ENABLE_DEBUG_COMMAND, "no");
         }
-        config.protectData();
+
         requireCertificateForTlsPort(config);
         checkBind(resolved);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
@@ -47,8 +48,9 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         } else {
             configureUpstream(resolved, unused);
         }
-        config.confirmsReplies(
-                settings.confirmsAsMaster() && config.text(ConfigKey.REPLICAOF).isEmpty());
+        boolean confirms =
+                settings.confirmsAsMaster() && config.text(ConfigKey.REPLICAOF).isEmpty();
+        config.edge(new EdgeSettings.Machine(confirms, settings.outboxLimits(), false));
         config.ignoredParameters().forEach((name, reason) -> {
             if (!name.equals(ConfigKey.REPLICAOF.configName())) {
                 unused.add(name + " (" + reason + ")");

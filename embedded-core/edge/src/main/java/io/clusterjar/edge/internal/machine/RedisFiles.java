@@ -61,7 +61,7 @@ final class RedisFiles {
         String cause = " contains the data of a Redis in "
                 + found.stream().map(Found::name).collect(Collectors.joining(" and "))
                 + ", but the machine would start empty. ";
-        if (config.siteCopies() > 0) {
+        if (config.edge().siteCopies() > 0) {
             return cause + "Move that out of the directory, start the site, and load an RDB file with"
                     + " `clusterjar edge restore`. SAVE on that Redis writes one";
         }

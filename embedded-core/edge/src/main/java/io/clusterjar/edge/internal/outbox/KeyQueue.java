@@ -149,7 +149,7 @@ public final class KeyQueue implements AutoCloseable {
     }
 
     boolean isInSite() {
-        return node.managedNode().definition().config().siteCopies() > 0;
+        return node.managedNode().definition().config().edge().siteCopies() > 0;
     }
 
     /** Passes the batch of some events to the replicas. Returns false if this node serves none of their slots. */

@@ -39,7 +39,7 @@ class ConfirmedRepliesTest {
         site = new SimulatedSite(1, machines, 3, 2, false, builder -> {
             builder.modules(modules).config("appendfsync", "no");
             Handles.settings(builder)
-                    .addCompletion(resolved -> resolved.config().confirmsReplies(confirms));
+                    .addCompletion(resolved -> SiteSettings.confirmReplies(resolved.config(), confirms));
         });
         IntStream.range(0, 3).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(3);
@@ -324,7 +324,9 @@ class ConfirmedRepliesTest {
         start(true, 3);
         assertThat(site.health(0).reasons()).isEmpty();
 
-        site.servers(2).forEach(server -> server.managedNode().config().confirmsReplies(false));
+        site.servers(2)
+                .forEach(server ->
+                        SiteSettings.confirmReplies(server.managedNode().config(), false));
         site.run(15_000);
 
         assertThat(site.health(0).reasons()).singleElement().asString().contains("confirms its replies, but");

@@ -28,7 +28,7 @@ class ProgressTest {
 
     private void start(boolean confirmsReplies, int snapshotPauseMs) {
         shard = new ShardFixture(builder -> Handles.settings(builder).addCompletion(resolved -> {
-            resolved.config().confirmsReplies(confirmsReplies);
+            SiteSettings.confirmReplies(resolved.config(), confirmsReplies);
             resolved.config().simulatedDisk(new SimulatedDisk(snapshotPauseMs));
         }));
         site = shard.site;

@@ -105,7 +105,7 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Sets the option of that name, which is true by default. */
     static EmbeddedClusterBuilder confirmReplies(EmbeddedClusterBuilder builder, boolean enabled) {
-        Handles.settings(builder).addCompletion(resolved -> resolved.config().confirmsReplies(enabled));
+        Handles.settings(builder).addCompletion(resolved -> SiteSettings.confirmReplies(resolved.config(), enabled));
         return builder;
     }
 

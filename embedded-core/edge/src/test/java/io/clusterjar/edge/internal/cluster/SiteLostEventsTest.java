@@ -83,7 +83,8 @@ class SiteLostEventsTest {
                 2,
                 false,
                 builder -> Handles.settings(builder.version(ServerVersion.VALKEY_9_1))
-                        .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
+                        .addCompletion(resolved ->
+                                SiteSettings.outboxLimits(resolved.config(), new QueueLimits(1000, 1 << 20))));
         IntStream.range(0, MACHINES).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(MACHINES);
         return site;

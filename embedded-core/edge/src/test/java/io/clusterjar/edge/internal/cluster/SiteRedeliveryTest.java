@@ -86,7 +86,8 @@ class SiteRedeliveryTest {
                 2,
                 false,
                 builder -> Handles.settings(builder)
-                        .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1000, 1 << 20))));
+                        .addCompletion(resolved ->
+                                SiteSettings.outboxLimits(resolved.config(), new QueueLimits(1000, 1 << 20))));
         IntStream.range(0, MACHINES).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(MACHINES);
         return site;

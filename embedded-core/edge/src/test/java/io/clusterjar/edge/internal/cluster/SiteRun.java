@@ -83,9 +83,9 @@ final class SiteRun {
                     .config("auto-aof-rewrite-min-size", options.rewritesOften ? "4kb" : "64mb")
                     .config("repl-backlog-size", options.slowResyncs ? "" + SiteThemes.BACKLOG_BYTES : "1mb");
             Handles.settings(builder).addCompletion(resolved -> {
-                resolved.config().outboxLimits(new QueueLimits(1_000_000, 1 << 30));
+                SiteSettings.outboxLimits(resolved.config(), new QueueLimits(1_000_000, 1 << 30));
                 resolved.config().simulatedDisk(new SimulatedDisk(options.slowResyncs ? 100 : 0));
-                resolved.config().confirmsReplies(options.confirmsReplies);
+                SiteSettings.confirmReplies(resolved.config(), options.confirmsReplies);
                 if (bug != null) {
                     resolved.config().inject(bug);
                 }

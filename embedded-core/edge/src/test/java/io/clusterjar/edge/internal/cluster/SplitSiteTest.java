@@ -241,7 +241,7 @@ class SplitSiteTest {
                 replicas,
                 false,
                 builder -> Handles.settings(builder.version(version).config("appendfsync", "always"))
-                        .addCompletion(resolved -> resolved.config().confirmsReplies(confirms)));
+                        .addCompletion(resolved -> SiteSettings.confirmReplies(resolved.config(), confirms)));
         cutOff = IntStream.range(0, cut).boxed().toList();
         others = IntStream.range(cut, machines).boxed().toList();
         all().forEach(machine -> site.start(machine, false));

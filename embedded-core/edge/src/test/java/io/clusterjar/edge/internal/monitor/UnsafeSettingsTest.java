@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +25,7 @@ class UnsafeSettingsTest {
 
     private void start(boolean confirmsReplies) {
         ServerConfig config = Handles.server(node).managedNode().definition().config();
-        config.protectData();
-        config.confirmsReplies(confirmsReplies);
+        config.edge(new EdgeSettings.Machine(confirmsReplies, null, false));
         node.crash();
         node.restart();
         watcher = monitor.watch(Handles.deployment(redis), List.of(Handles.server(node)));

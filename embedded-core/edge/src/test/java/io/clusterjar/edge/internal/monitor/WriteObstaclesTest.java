@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.node.WriteObstacles;
 import io.clusterjar.engine.site.backup.RestoreNote;
@@ -30,7 +31,7 @@ class WriteObstaclesTest {
 
     @BeforeEach
     void watch() {
-        Handles.server(node).managedNode().definition().config().protectData();
+        Handles.server(node).managedNode().definition().config().edge(new EdgeSettings.Machine(false, null, false));
         node.crash();
         node.restart();
         watcher = monitor.watch(Handles.deployment(redis), List.of(Handles.server(node)));

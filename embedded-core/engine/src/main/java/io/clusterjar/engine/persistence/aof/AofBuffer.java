@@ -9,17 +9,15 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The AOF write buffer. It encodes commands, adds {@code SELECT} when the database changes, and with
- * {@code aof-timestamp-enabled} adds at most one timestamp annotation per second. On an edge node, it groups
- * everything into {@linkplain AofBatch batches}.
+ * {@code aof-timestamp-enabled} adds at most one timestamp annotation per second.
  */
 final class AofBuffer {
     private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);
     private static final int NO_DATABASE = -1;
-    private static final int NO_BATCH = -1;
-    private static final byte[] BLANK_HEADER = new byte[AofBatch.HEADER_BYTES];
 
     private final Clock clock;
     private final ServerConfig config;
+    private final AofFormat format;
     private final RespWriter buffer = new RespWriter();
     private int database = NO_DATABASE;
     /** The database that was selected at the start of the buffer. */
@@ -27,18 +25,13 @@ final class AofBuffer {
 
     private long annotatedSeconds;
 
-    private AofStamp.Source stamps = new AofStamp.Source() {};
-    /** The start of the batch whose header is still blank, or {@link #NO_BATCH}. */
-    private int batchStart = NO_BATCH;
-    /** The offset of the stamp after the last batch. */
-    private long stampOffset;
-
-    AofBuffer(Clock clock, ServerConfig config) {
+    AofBuffer(Clock clock, ServerConfig config, AofFormat format) {
+        this.format = format;
         this.clock = clock;
         this.config = config;
     }
 
-    /** Returns the buffer. After {@link #endBatch}, the caller removes the bytes that it writes to disk. */
+    /** Returns the buffer. After {@link AofFormat#endBatch}, the caller removes the bytes that it writes to disk. */
     RespWriter buffer() {
         return buffer;
     }
@@ -49,8 +42,7 @@ final class AofBuffer {
         if (length == 0 || initialDatabase == NO_DATABASE) {
             return;
         }
-        byte[] select = RespWriter.request("SELECT", Integer.toString(initialDatabase));
-        select = config.protectsData() ? AofBatch.of(select, 0) : select;
+        byte[] select = format.batchOf(RespWriter.request("SELECT", Integer.toString(initialDatabase)));
         buffer.raw(select, 0, select.length); // grows the buffer, or fails without changing it
         byte[] bytes = buffer.buffer();
         System.arraycopy(bytes, 0, bytes, select.length, length);
@@ -69,10 +61,7 @@ final class AofBuffer {
         if (buffer.length() == 0) {
             initialDatabase = database;
         }
-        if (config.protectsData()) {
-            beginBatch();
-            stampOffset = stamps.onWrite();
-        }
+        format.beforeCommand(buffer);
         if (config.flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
             annotate(clock.nowMs() / 1000);
         }
@@ -95,39 +84,13 @@ final class AofBuffer {
         }
     }
 
-    void setStamps(AofStamp.Source source) {
-        stamps = source;
-    }
-
-    AofStamp stamp() {
-        return stamps.stamp();
-    }
-
-    /** Appends annotation lines. A batch that they begin has the offset of the current stamp. */
     void appendAnnotation(String lines) {
-        if (config.protectsData() && !lines.isEmpty()) {
+        if (!lines.isEmpty()) {
             if (buffer.length() == 0) {
                 initialDatabase = database;
             }
-            stampOffset = batchStart == NO_BATCH ? stamp().offset() : stampOffset;
-            beginBatch();
-        }
-        buffer.raw(lines);
-    }
-
-    private void beginBatch() {
-        if (batchStart == NO_BATCH) {
-            int start = buffer.length();
-            buffer.raw(BLANK_HEADER, 0, BLANK_HEADER.length);
-            batchStart = start;
-        }
-    }
-
-    /** Completes the open batch, if there is one. The file has {@code unsyncedBytes} at its end that lack an fsync. */
-    void endBatch(long unsyncedBytes) {
-        if (batchStart != NO_BATCH) {
-            AofBatch.writeHeader(buffer.buffer(), batchStart, buffer.length(), unsyncedBytes + batchStart, stampOffset);
-            batchStart = NO_BATCH;
+            format.beforeAnnotation(buffer);
+            buffer.raw(lines);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandTrait;
-import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
@@ -13,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * monitoring notices. A machine that confirms alone answers it, because clients would otherwise drop the connections
  * on which they read.
  */
-record AofCheck(AppendOnlyFile aof, AofWriter writer, ServerConfig config) implements CommandCheck {
+record AofCheck(AppendOnlyFile aof, AofWriter writer, AofFormat format) implements CommandCheck {
     @Override
     public int flagMask() {
         if (aof.failure() != null) {
             return ALL;
         }
-        return writer.hasReserve() ? CommandFlag.WRITE | CommandFlag.MAY_REPLICATE : NONE;
+        return format.hasPadding() ? CommandFlag.WRITE | CommandFlag.MAY_REPLICATE : NONE;
     }
 
     @Override
@@ -27,7 +26,7 @@ record AofCheck(AppendOnlyFile aof, AofWriter writer, ServerConfig config) imple
         if (aof.failure() == null) {
             writer.reserve(request.lengthBytes());
         }
-        boolean ping = request.command().trait() == CommandTrait.PING && !config.confirmsAlone();
+        boolean ping = request.command().trait() == CommandTrait.PING && !format.servesAlone();
         return aof.failure() != null && (ping || request.hasAny(CommandFlag.WRITE))
                 ? Rejection.of("MISCONF Errors writing to the AOF file: " + aof.failure())
                 : null;

@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.aof;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The current errors of the AOF, as operating system messages. Writes are rejected while one is set. */
@@ -12,12 +13,14 @@ final class AofErrors {
     private final NodeEnvironment env;
     private final NodeConditions conditions;
     private final Pauses pauses;
+    private final AofFormat format;
     private long warnedMs = Long.MIN_VALUE / 2;
     private @Nullable String writeError;
     private @Nullable String fsyncError;
     private @Nullable String reserveError;
 
-    AofErrors(NodeEnvironment env, NodeConditions conditions, Pauses pauses) {
+    AofErrors(NodeEnvironment env, NodeConditions conditions, Pauses pauses, AofFormat format) {
+        this.format = format;
         this.pauses = pauses;
         this.env = env;
         this.conditions = conditions;
@@ -38,10 +41,14 @@ final class AofErrors {
         onChanged();
     }
 
-    /** Sets the reason why the {@link AofReserve} cannot grow, or clears it if null. */
+    /** Sets the reason why the padding cannot grow, or clears it if null. */
     void setReserveError(@Nullable String message) {
-        if (message == null && reserveError != null) {
+        if (Objects.equals(message, reserveError)) {
+            return;
+        } else if (message == null) {
             env.log().warning("The AOF has space again.");
+        } else {
+            warn("Cannot extend the AOF file: " + message);
         }
         reserveError = message;
         onChanged();
@@ -49,7 +56,7 @@ final class AofErrors {
 
     /** A machine on its own keeps serving reads, which would wait for the fsync of a deletion. */
     private void onChanged() {
-        pauses.suspendDeletions(current() != null && env.config().confirmsAlone());
+        pauses.suspendDeletions(current() != null && format.servesAlone());
         conditions.refresh();
     }
 

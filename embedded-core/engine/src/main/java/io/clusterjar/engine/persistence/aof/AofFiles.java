@@ -5,20 +5,25 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
-import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a multi-part AOF in {@code appenddirname}. Every change to the file set is one atomic replacement of the
  * manifest, so a crash leaves either the old set or the new one.
  */
-final class AofFiles {
+public final class AofFiles {
     private final Disk disk;
     private final ServerConfig config;
+    private final AofFormat format;
     private AofManifest manifest = AofManifest.EMPTY;
 
-    AofFiles(Disk disk, ServerConfig config) {
+    /** Creates an instance that only reads the manifest. */
+    public AofFiles(Disk disk, ServerConfig config) {
+        this(disk, config, AofFormat.PLAIN);
+    }
+
+    AofFiles(Disk disk, ServerConfig config, AofFormat format) {
+        this.format = format;
         this.disk = disk;
         this.config = config;
     }
@@ -41,19 +46,19 @@ final class AofFiles {
     }
 
     /** Returns the full path of a file, for messages. */
-    String path(AofManifest.Part part) {
+    public String path(AofManifest.Part part) {
         return disk.path() + "/" + inDirectory(part.name());
     }
 
-    AofManifest manifest() {
+    public AofManifest manifest() {
         return manifest;
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
-    String fileOf(AofManifest.Part part) {
+    public String fileOf(AofManifest.Part part) {
         return inDirectory(part.name());
     }
 
@@ -62,7 +67,7 @@ final class AofFiles {
      *
      * @throws CorruptAofException if the manifest is invalid
      */
-    void readManifest() {
+    public void readManifest() {
         byte[] text = disk.read(manifestName());
         AofManifest found =
                 text == null ? AofManifest.EMPTY : AofManifest.parse(text, disk.path() + "/" + manifestName());
@@ -90,12 +95,12 @@ final class AofFiles {
     }
 
     private void save(AofManifest next) {
-        disk.replace(manifestName(), config.protectsData() ? next.textWithChecksum() : next.text());
+        disk.replace(manifestName(), format.hasChecksums() ? next.textWithChecksum() : next.text());
         manifest = next;
     }
 
     /** Returns true if a file begins with an RDB, whatever its name is. */
-    boolean isRdb(AofManifest.Part file) {
+    public boolean isRdb(AofManifest.Part file) {
         byte[] magic = new byte[RdbHeader.LENGTH_BYTES];
         int read = 0;
         try (ByteSource source = open(file)) {
@@ -107,7 +112,7 @@ final class AofFiles {
     }
 
     /** Returns the length of a file, or -1 if it does not exist. */
-    long lengthBytes(AofManifest.Part part) {
+    public long lengthBytes(AofManifest.Part part) {
         try (var source = disk.open(fileOf(part))) {
             return source == null ? -1 : source.lengthBytes();
         }
@@ -118,7 +123,7 @@ final class AofFiles {
      *
      * @throws CorruptAofException if it does not exist
      */
-    ByteSource open(AofManifest.Part part) {
+    public ByteSource open(AofManifest.Part part) {
         ByteSource source = disk.open(fileOf(part));
         if (source == null) {
             throw new CorruptAofException(
@@ -128,16 +133,16 @@ final class AofFiles {
     }
 
     /** Opens the newest incremental file for appending. Creates one if there is none in the node's format. */
-    Disk.Appender openIncrement(AofStamp stamp) {
-        if (manifest.increments().isEmpty() || manifest.newestIncrement().checksums() != config.protectsData()) {
-            return createIncrement(stamp);
+    Disk.Appender openIncrement() {
+        if (manifest.increments().isEmpty() || manifest.newestIncrement().checksums() != format.hasChecksums()) {
+            return createIncrement(format.firstBytes(true));
         }
         return disk.append(fileOf(manifest.newestIncrement()));
     }
 
-    /** Creates an incremental file and adds it to the manifest. With checksums, it begins with the stamp, if any. */
-    Disk.Appender createIncrement(@Nullable AofStamp stamp) {
-        Disk.Appender file = createUnlistedIncrement(stamp);
+    /** Creates an incremental file and adds it to the manifest. */
+    Disk.Appender createIncrement(byte[] first) {
+        Disk.Appender file = createUnlistedIncrement(first);
         try {
             save(withIncrement());
         } catch (UncheckedIOException e) {
@@ -148,11 +153,10 @@ final class AofFiles {
     }
 
     /** Creates an incremental file that stays out of the manifest until {@link #installBase}. */
-    Disk.Appender createUnlistedIncrement(@Nullable AofStamp stamp) {
+    Disk.Appender createUnlistedIncrement(byte[] first) {
         Disk.Appender file = disk.create(fileOf(withIncrement().newestIncrement()));
-        if (config.protectsData()) {
+        if (first.length > 0) {
             try {
-                byte[] first = stamp != null ? AofBatch.of(stamp) : AofBatch.of(Bytes.EMPTY, 0);
                 file.write(first, 0, first.length);
                 file.sync();
             } catch (UncheckedIOException e) {
@@ -164,12 +168,12 @@ final class AofFiles {
     }
 
     /** Records that an incremental file has commands without checksums. */
-    void dropChecksums(AofManifest.Part increment) {
+    public void dropChecksums(AofManifest.Part increment) {
         save(manifest.withoutChecksums(increment));
     }
 
     private AofManifest withIncrement() {
-        return manifest.withIncrement(baseName(), config.protectsData());
+        return manifest.withIncrement(baseName(), format.hasChecksums());
     }
 
     Disk.Appender createBase() {
@@ -217,5 +221,9 @@ final class AofFiles {
             }
         }
         manifest = AofManifest.EMPTY;
+    }
+
+    AofFormat format() {
+        return format;
     }
 }

@@ -36,10 +36,8 @@ final class AofLoader implements DatasetLoader {
     private final List<AofManifest.Part> parts;
 
     private final boolean foundAny;
-    /** Null unless the node protects its data, and after the files have been verified. */
-    private @Nullable AofVerifier verifier;
-
-    private AofStamp stamp = AofStamp.NONE;
+    /** Null if the format has none, and after the files have been verified. */
+    private AofFormat.@Nullable Verifier verifier;
     /** The start offset in the first remaining file. */
     private long startOffset;
 
@@ -99,7 +97,7 @@ final class AofLoader implements DatasetLoader {
             }
             startOffset = start.offsetBytes();
         }
-        verifier = env.config().protectsData() ? new AofVerifier(env, files, parts, startOffset) : null;
+        verifier = files.format().newVerifier(files, parts, startOffset);
     }
 
     /** Returns true if the manifest lists any file, even an empty one. */
@@ -111,11 +109,6 @@ final class AofLoader implements DatasetLoader {
     @Nullable
     RdbInfo replicationInfo() {
         return replicationInfo;
-    }
-
-    /** Returns the position of the loaded data in the history of its shard. */
-    AofStamp stamp() {
-        return stamp;
     }
 
     long baseBytes() {
@@ -144,12 +137,12 @@ final class AofLoader implements DatasetLoader {
      */
     @Override
     public boolean load(long bytes) {
-        AofVerifier pending = verifier;
+        AofFormat.Verifier pending = verifier;
         if (pending != null) {
             if (!pending.verify(bytes)) {
                 return false;
             }
-            stamp = pending.stamp();
+
             totalBytes -= pending.cutBytes();
             verifier = null;
         }
@@ -186,7 +179,7 @@ final class AofLoader implements DatasetLoader {
         } catch (CorruptAofException e) {
             throw e;
         } catch (RuntimeException e) { // a wrong length can also look like a lack of memory
-            boolean damaged = env.config().protectsData()
+            boolean damaged = files.format().hasChecksums()
                     && loaded.isInRdb()
                     && (first.isRdb() || e instanceof CorruptRdbException && !loaded.isUnsupported())
                     && hasWrongChecksum(first);
@@ -224,7 +217,7 @@ final class AofLoader implements DatasetLoader {
         long offset = startOffset;
         startOffset = 0;
         boolean rdb = offset == 0 && files.isRdb(first);
-        if (!rdb && first.isRdb() && env.config().protectsData()) { // Redis takes an empty file for an empty AOF
+        if (!rdb && first.isRdb() && files.format().hasChecksums()) { // Redis takes an empty file for an empty AOF
             throw new CorruptAofException("The base file " + files.path(first) + " is not an RDB file");
         }
         partLog = new LoadingLog(logger, env.clock());

@@ -7,6 +7,7 @@ import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param lastIncrement the highest sequence number of any incremental file, even a deleted one. Numbers are never
  *     reused, because a {@link AofPosition} may still refer to the file
  */
-record AofManifest(@Nullable Part base, List<Part> history, List<Part> increments, long lastIncrement) {
+public record AofManifest(@Nullable Part base, List<Part> history, List<Part> increments, long lastIncrement) {
     /**
      * A file's name within the directory, and its sequence number within its type.
      *
-     * @param checksums true if the file consists of {@linkplain AofBatch batches}. Redis ignores this field, and omits
+     * @param checksums true if the file consists of batches with checksums. Redis ignores this field, and omits
      *     it from a manifest that it writes
      */
-    record Part(String name, long sequence, boolean checksums) {
+    public record Part(String name, long sequence, boolean checksums) {
         Part(String name, long sequence) {
             this(name, sequence, false);
         }
@@ -54,7 +55,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     // ---- derived manifests
 
     /** Returns the base and incremental files in load order. */
-    List<Part> parts() {
+    public List<Part> parts() {
         List<Part> parts = new ArrayList<>(increments);
         Part first = base;
         if (first != null) {
@@ -70,7 +71,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return new AofManifest(base, history, List.copyOf(extended), sequence);
     }
 
-    Part newestIncrement() {
+    public Part newestIncrement() {
         return increments.getLast();
     }
 
@@ -140,7 +141,9 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     }
 
     private static String checksumLine(String lines) {
-        return CHECKSUM_LINE + Integer.toHexString(AofBatch.checksum(Bytes.latin1(lines), 0, lines.length())) + "\n";
+        CRC32C crc = new CRC32C();
+        crc.update(Bytes.latin1(lines));
+        return CHECKSUM_LINE + Long.toHexString(crc.getValue()) + "\n";
     }
 
     private static void verifyChecksum(String text, String file) {

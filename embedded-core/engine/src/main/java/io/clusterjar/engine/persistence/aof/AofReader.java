@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A strict parser for one AOF file, which may contain only arrays of bulk strings and annotation lines starting with
  * {@code #}. It allocates memory only for bytes that exist in the file, never for a declared length alone.
  */
-final class AofReader {
+public final class AofReader {
     private static final int BUFFER_BYTES = 128 * 1024;
     /** An upper bound on the length of a count or length line. */
     private static final int MAX_NUMBER_BYTES = 24;
@@ -40,7 +40,7 @@ final class AofReader {
      * @param readAhead bytes already read from {@code source}, which are parsed first
      * @param offset the file offset of those bytes
      */
-    AofReader(String file, ByteSource source, byte[] readAhead, long offset, Memory memory) {
+    public AofReader(String file, ByteSource source, byte[] readAhead, long offset, Memory memory) {
         this.file = file;
         this.source = source;
         this.memory = memory;
@@ -51,7 +51,7 @@ final class AofReader {
     }
 
     /** Ignores the file from an offset on. Call this before the first command. */
-    AofReader endingAt(long offset) {
+    public AofReader endingAt(long offset) {
         endOffset = offset;
         return this;
     }
@@ -81,8 +81,7 @@ final class AofReader {
      *
      * @throws CorruptAofException if the content is malformed
      */
-    @Nullable
-    Args next() {
+    public @Nullable Args next() {
         start = at;
         int annotationStart = at;
         while (ensureBuffered(1) && buffer[at] == '#') {

@@ -72,7 +72,9 @@ public final class AppendOnlyFile
     private final Disk disk;
     private final RdbPersistence saving;
     private final AofFiles files;
+    private final AofFormat format;
     private final AofWriter writer;
+    private final AofSyncer syncer;
     private final FsyncListener onFsynced;
     private final RewriteBackoff backoff = new RewriteBackoff();
 
@@ -92,7 +94,7 @@ public final class AppendOnlyFile
     private Position basePosition = Position.EMPTY;
 
     private @Nullable RdbInfo replicationInfo;
-    private AofStamp loadedStamp = AofStamp.NONE;
+
     private Timers.@Nullable Timer check;
 
     /**
@@ -115,6 +117,7 @@ public final class AppendOnlyFile
             SnapshotWriter snapshotWriter,
             RdbPersistence saving,
             Disk disk,
+            AofFormat format,
             FsyncListener onFsynced) {
         this.env = env;
         this.dataset = dataset;
@@ -127,19 +130,21 @@ public final class AppendOnlyFile
         this.saving = saving;
         this.disk = disk;
         this.onFsynced = onFsynced;
-        files = new AofFiles(disk, config);
+        this.format = format;
+        files = new AofFiles(disk, config, format);
         writer = new AofWriter(
                 env,
                 role,
-                new AofErrors(env, conditions, execution.pauses()),
+                new AofErrors(env, conditions, execution.pauses(), format),
                 callListeners,
                 clients,
-                disk,
+                files,
                 this,
                 onFsynced);
+        syncer = writer.syncer();
         dataset.propagation().add(this);
         commands.addOnFirstUse(this, "server");
-        conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this, writer, config));
+        conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this, writer, format));
         snapshotWriter.onIdle(this);
         config.onChange(ConfigKey.APPENDONLY, this);
     }
@@ -297,7 +302,7 @@ public final class AppendOnlyFile
             rewrittenBytes = closedBytes;
             files.installBase(first.isRdb(), false, 0);
         }
-        loadedStamp = loader.stamp();
+
         int increments = files.manifest().increments().size();
         writer.open(openIncrement());
         closedBytes -= files.manifest().increments().size() == increments ? writer.writtenBytes() : 0;
@@ -309,10 +314,10 @@ public final class AppendOnlyFile
     /** A machine without peers must start on a full disk, also if its AOF has no file with checksums yet. */
     private Disk.Appender openIncrement() {
         try {
-            return files.openIncrement(loadedStamp);
+            return files.openIncrement();
         } catch (UncheckedIOException e) {
-            if (!config.protectsData()
-                    || config.siteCopies() > 0
+            if (!format.hasChecksums()
+                    || format.hasPosition()
                     || files.manifest().increments().isEmpty()) {
                 throw e;
             }
@@ -341,7 +346,7 @@ public final class AppendOnlyFile
         AofBaseWriter first = new AofBaseWriter(env, dataset, snapshotWriter, files);
         try {
             writer.close();
-            writer.open(files.createUnlistedIncrement(writer.firstStamp()));
+            writer.open(files.createUnlistedIncrement(writer.firstBytes()));
             basePosition = dataset.history().position();
             first.writeBlocking();
         } catch (UncheckedIOException e) {
@@ -392,10 +397,10 @@ public final class AppendOnlyFile
     /** Closes the AOF and deletes all its files, when the node is reset. */
     public void reset() {
         close();
-        writer.closeRetired();
+        syncer.closeRetired();
         files.removeAll();
         replicationInfo = null;
-        loadedStamp = AofStamp.NONE;
+        format.reset();
         lastFailed = false;
         lastSeconds = -1;
         rewriteCount = 0;
@@ -449,7 +454,7 @@ public final class AppendOnlyFile
     public boolean reload(Memory memory) {
         writer.flushAndSync();
         dataset.clear();
-        AofFiles found = new AofFiles(disk, config);
+        AofFiles found = new AofFiles(disk, config, format);
         try {
             found.readManifestAndUpgrade();
             try (AofLoader loader = new AofLoader(env, memory, dataset, inProcessCalls, found, null, _ -> {})) {
@@ -523,7 +528,7 @@ public final class AppendOnlyFile
 
     @Override
     public void onDataDiscarded() {
-        if (state != State.OFF && config.siteCopies() > 0) {
+        if (state != State.OFF && format.hasPosition()) {
             writer.close();
             cancelRewrite();
             scheduled = false;
@@ -545,7 +550,7 @@ public final class AppendOnlyFile
     @Override
     public void endIteration() {
         writer.flush();
-        recordWritten(writer.fsyncedOffset());
+        recordWritten(syncer.fsyncedOffset());
     }
 
     private void recordWritten(long fsyncedOffset) {
@@ -557,7 +562,7 @@ public final class AppendOnlyFile
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     public void ensureDurable() {
         writer.ensureDurable();
-        recordWritten(writer.fsyncedOffset());
+        recordWritten(syncer.fsyncedOffset());
     }
 
     /**
@@ -565,19 +570,10 @@ public final class AppendOnlyFile
      * do. It must be evaluated between iterations.
      */
     public @Nullable BooleanSupplier durabilityCondition() {
-        return writer.durabilityCondition();
+        return syncer.durabilityCondition();
     }
 
     // ---- edge nodes
-
-    public void setStamps(AofStamp.Source source) {
-        writer.setStamps(source);
-    }
-
-    /** Returns the stamp at the end of the AOF that was loaded at start-up. */
-    public AofStamp loadedStamp() {
-        return loadedStamp;
-    }
 
     /** Makes the current stamp and all earlier writes durable. Returns false if that is not possible now. */
     public boolean syncStamp() {
@@ -586,7 +582,7 @@ public final class AppendOnlyFile
 
     /** Fsyncs up to a replication offset without waiting for the timer of {@code appendfsync}. */
     public void requestFsync(long offset) {
-        writer.requestFsync(offset);
+        syncer.requestFsync(offset);
     }
 
     // ---- rewriting
@@ -650,9 +646,9 @@ public final class AppendOnlyFile
                 files.readManifest(); // the manifest is unread, or may have changed since it was read
             } else if (state == State.WAIT_REWRITE) {
                 writer.close();
-                writer.open(files.createUnlistedIncrement(writer.firstStamp()));
+                writer.open(files.createUnlistedIncrement(writer.firstBytes()));
             } else {
-                closedBytes += writer.open(files.createIncrement(writer.firstStamp()));
+                closedBytes += writer.open(files.createIncrement(writer.firstBytes()));
             }
         } catch (CorruptAofException | UncheckedIOException e) {
             onRewriteFailed(e);
@@ -734,7 +730,7 @@ public final class AppendOnlyFile
         }
         rewriteIfScheduled();
         if (shouldAutoRewrite()) {
-            writer.prepareToFinish(() -> {
+            syncer.prepareToFinish(() -> {
                 if (shouldAutoRewrite()) {
                     rewrite();
                 }
@@ -744,7 +740,7 @@ public final class AppendOnlyFile
 
     /** Returns the time until the next rewrite, as defined by {@link Skippable#idleForMs}. An fsync has a timer. */
     public long idleForMs() {
-        if (isRewriting() || writer.isSyncing()) {
+        if (isRewriting() || syncer.isSyncing()) {
             return Skippable.NOT_NOW;
         }
         boolean due = scheduled || (state == State.ON && hasGrown());
@@ -776,7 +772,7 @@ public final class AppendOnlyFile
 
     /** Returns the time for which the oldest background fsync has been running, or 0. */
     public long pendingSyncMs() {
-        return writer.pendingSyncMs();
+        return syncer.pendingSyncMs();
     }
 
     /** Returns true if the AOF is on and its last rewrite failed. */
@@ -786,7 +782,7 @@ public final class AppendOnlyFile
 
     /** Returns the replication offset up to which all writes are fsynced, or -1 if the AOF is off. */
     public long fsyncedOffset() {
-        return state == State.ON ? writer.fsyncedOffset() : -1;
+        return state == State.ON ? syncer.fsyncedOffset() : -1;
     }
 
     /** Returns false while the first base is being written, when a shutdown would lose data. */
@@ -816,7 +812,7 @@ public final class AppendOnlyFile
                     .add("aof_base_size", rewrittenBytes)
                     .add("aof_pending_rewrite", scheduled ? 1 : 0)
                     .add("aof_buffer_length", writer.bufferedBytes())
-                    .add("aof_pending_bio_fsync", writer.pendingSyncs())
+                    .add("aof_pending_bio_fsync", syncer.pendingSyncs())
                     .add("aof_delayed_fsync", writer.delayedSyncs());
         }
         saving.writeProgress(out);

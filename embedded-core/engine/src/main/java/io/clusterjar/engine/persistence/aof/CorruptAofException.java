@@ -10,7 +10,7 @@ public final class CorruptAofException extends RuntimeException {
 
     private final boolean damage;
 
-    CorruptAofException(String message) {
+    public CorruptAofException(String message) {
         this(message, null, true);
     }
 
@@ -24,7 +24,7 @@ public final class CorruptAofException extends RuntimeException {
     }
 
     /** Returns the exception for files that may load with another version, configuration or heap size. */
-    static CorruptAofException refusal(String message) {
+    public static CorruptAofException refusal(String message) {
         return new CorruptAofException(message, null, false);
     }
 

@@ -186,7 +186,7 @@ public final class Checkpoints {
         for (long left = in.number(); left > 0; left--) {
             functions.add(in.bytes());
         }
-        boolean trusted = cleanShutdown && !env.config().protectsData(); // only recovery verifies the checksums
+        boolean trusted = cleanShutdown && !env.config().edge().protectsData(); // only recovery verifies the checksums
         BlobValueStore opened = attach(offHeapConfig.opener().open(trusted));
         Keyspace keys = dataset.databases();
         keys.read(in, opened);
@@ -387,7 +387,7 @@ public final class Checkpoints {
         BlobValueStore values = offHeap;
         if (values == null || isLoading.getAsBoolean() || execution.isSuspended()) {
             return;
-        } else if (env.config().siteCopies() > 0 && aof.position() == null) {
+        } else if (env.config().edge().siteCopies() > 0 && aof.position() == null) {
             return; // the checkpoint would replace the AOF, which alone stores the position of the copy
         }
         stop();

@@ -395,7 +395,7 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
     @Override
     public void onDiskSync(boolean isSmall) {
         boolean isDeleted = config.flag(ConfigKey.RDB_DEL_SYNC_FILES) && config.savePoints().length == 0;
-        if (isDeleted || config.flag(ConfigKey.APPENDONLY) || config.protectsData()) {
+        if (isDeleted || config.flag(ConfigKey.APPENDONLY) || config.edge().protectsData()) {
             return;
         }
         if (isSmall && canStart()) {

@@ -26,7 +26,8 @@ record SaveCheck(RdbPersistence persistence, ServerConfig config) implements Com
 
     @Override
     public @Nullable Rejection check(Request request) {
-        boolean ping = request.command().trait() == CommandTrait.PING && !config.confirmsAlone();
+        boolean ping =
+                request.command().trait() == CommandTrait.PING && !config.edge().confirmsAlone();
         return ping || request.hasAny(CommandFlag.WRITE) ? MISCONF : null;
     }
 }

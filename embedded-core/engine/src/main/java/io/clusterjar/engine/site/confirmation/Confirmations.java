@@ -69,9 +69,9 @@ public final class Confirmations implements Replication.AckRequester {
         group = new GroupCommit(engine.env().clock()::monotonicNs, engine.env().timers());
         waiters = new Waiters(engine.blockedClients());
         Progress progress = new Progress(hasShard);
-        replies = engine.env().config().confirmsReplies() ? new HeldReplies(engine, progress) : null;
+        replies = engine.env().config().edge().confirmsReplies() ? new HeldReplies(engine, progress) : null;
         writes = new WaitingWrites(engine, progress);
-        keys = engine.env().config().confirmsAlone() ? new KeyOffsets() : null;
+        keys = engine.env().config().edge().confirmsAlone() ? new KeyOffsets() : null;
         if (replies != null) {
             engine.callListeners().add(replies);
             engine.conditions().setCheck(CommandCheck.Stage.CONFIRMATION, writes);

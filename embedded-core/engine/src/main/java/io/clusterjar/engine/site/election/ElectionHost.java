@@ -167,7 +167,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
                 masters += reached;
             }
         }
-        return 2 * masters > shards || 2 * nodes > shards * config.siteCopies();
+        return 2 * masters > shards || 2 * nodes > shards * config.edge().siteCopies();
     }
 
     /** Gossip is quicker than the driver, but flags no failure while most masters are missing. */

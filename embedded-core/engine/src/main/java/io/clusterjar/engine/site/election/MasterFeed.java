@@ -48,7 +48,7 @@ public final class MasterFeed implements MasterRules.Feed {
         this.copy = copy;
         this.onTermEnded = onTermEnded;
         joiners = new Waiters(engine.blockedClients());
-        rules = new MasterRules(copy, this, config.siteCopies(), config::isInjected);
+        rules = new MasterRules(copy, this, config.edge().siteCopies(), config::isInjected);
     }
 
     public MasterRules rules() {

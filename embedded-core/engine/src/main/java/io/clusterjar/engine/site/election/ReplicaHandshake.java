@@ -2,8 +2,11 @@ package io.clusterjar.engine.site.election;
 
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
+import io.clusterjar.engine.replication.ReplicationGuard.Handshake;
+import io.clusterjar.engine.replication.ReplicationGuard.Handshake.Step;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.Answer;
 import io.clusterjar.engine.site.rules.Ballot;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * real server, is followed as in Redis. Confined to the node's thread.
  */
 public final class ReplicaHandshake implements ReplicationGuard.Replica {
+    /** The replies list nodes. */
+    private static final int MAX_REPLY_BYTES = 4096;
+
     private final Engine engine;
     private final Replication replication;
     private final AppendOnlyFile aof;
@@ -44,15 +50,35 @@ public final class ReplicaHandshake implements ReplicationGuard.Replica {
         return election.mayConnect();
     }
 
-    @Override
-    public List<String> firstRequest() {
-        rules.onConnecting();
-        awaitedOffset = -1;
-        return SiteRequest.STATUS.command();
+    /** Returns the requests of a new connection. */
+    public Handshake newAttempt() {
+        return new Attempt();
     }
 
-    @Override
-    public Step onFirstReply(String reply) {
+    private final class Attempt implements Handshake {
+        private boolean hasOffer;
+
+        @Override
+        public int maxReplyBytes() {
+            return MAX_REPLY_BYTES;
+        }
+
+        @Override
+        public List<String> firstRequest() {
+            rules.onConnecting();
+            awaitedOffset = -1;
+            return SiteRequest.STATUS.command();
+        }
+
+        @Override
+        public Step onReply(RespValue reply) {
+            boolean isFirst = !hasOffer;
+            hasOffer = true;
+            return isFirst ? onFirstReply(Handshake.text(reply)) : onSecondReply(Handshake.text(reply));
+        }
+    }
+
+    private Step onFirstReply(String reply) {
         if (reply.startsWith("-" + SiteRequest.UNSUPPORTED)) {
             return Step.SYNCHRONISE;
         }
@@ -78,8 +104,7 @@ public final class ReplicaHandshake implements ReplicationGuard.Replica {
         }
     }
 
-    @Override
-    public Step onSecondReply(String reply) {
+    private Step onSecondReply(String reply) {
         try {
             CopyPosition position = reply.startsWith("-") ? null : CopyPosition.parse(reply);
             if (position == null) {
@@ -119,16 +144,22 @@ public final class ReplicaHandshake implements ReplicationGuard.Replica {
     }
 
     @Override
-    public void onGetAck(String argument) {
+    public boolean onGetAck(String argument) {
         if (argument.equals(MasterFeed.FSYNC)) {
             awaitedOffset = replication.receivedOffset();
             aof.requestFsync(awaitedOffset);
+            return !engine.env()
+                    .config()
+                    .edge()
+                    .confirmsReplies(); // that master needs only the acknowledgement after the fsync
+
         } else if (argument.startsWith(MasterFeed.TERM)) {
             CopyPosition position = CopyPosition.parse(argument.substring(MasterFeed.TERM.length()));
             if (position != null && rules.onTerm(position)) {
                 election.hold().end();
             }
         }
+        return true;
     }
 
     /** Acknowledges an fsync that the master waits for. */

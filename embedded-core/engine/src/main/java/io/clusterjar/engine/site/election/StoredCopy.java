@@ -3,8 +3,9 @@ package io.clusterjar.engine.site.election;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.NodeRenamer;
-import io.clusterjar.engine.persistence.aof.AofStamp;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.persistence.aof.checked.AofStamp;
+import io.clusterjar.engine.persistence.aof.checked.CheckedFormat;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.site.rules.Ballot;
@@ -24,6 +25,7 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
     private final Copy copy = new Copy(this);
     private final Disk disk;
     private final AppendOnlyFile aof;
+    private final CheckedFormat format;
     private final Replication replication;
     /** True while this node is a master whose term has begun. */
     private final BooleanSupplier leading;
@@ -32,12 +34,14 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
     /** The last term that {@link #renameMembers} has seen. */
     private @Nullable Term checked;
 
-    public StoredCopy(Disk disk, AppendOnlyFile aof, Replication replication, BooleanSupplier leading) {
+    public StoredCopy(
+            Disk disk, AppendOnlyFile aof, CheckedFormat format, Replication replication, BooleanSupplier leading) {
         this.leading = leading;
         this.disk = disk;
         this.aof = aof;
         this.replication = replication;
-        aof.setStamps(this);
+        this.format = format;
+        format.setStamps(this);
     }
 
     public Copy copy() {
@@ -49,7 +53,7 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
      * of an outdated disk.
      */
     public boolean load() {
-        AofStamp stamp = aof.loadedStamp();
+        AofStamp stamp = format.loadedStamp();
         Ballot promise = PromiseFile.read(disk);
         copy.load(
                 stamp.term().isEmpty() ? null : new CopyPosition(Term.parse(stamp.term()), stamp.offset()),
@@ -99,7 +103,7 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
     @Override
     public AofStamp stamp() {
         if (!loaded) { // the node can stop, or rewrite its AOF, while it waits for its admission
-            return aof.loadedStamp();
+            return format.loadedStamp();
         }
         CopyPosition position = copy.position();
         return position == null ? AofStamp.NONE : new AofStamp(position.term().toString(), position.offset());

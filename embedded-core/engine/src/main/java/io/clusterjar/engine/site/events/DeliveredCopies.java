@@ -37,8 +37,8 @@ public final class DeliveredCopies {
                 && args.text(1).endsWith(KEY_SUFFIX)
                 && engine.role().isReplica()
                 && !engine.role().isLoading()
-                && engine.env().config().siteCopies() > 0
-                && engine.env().config().outboxLimits() != null) {
+                && engine.env().config().edge().siteCopies() > 0
+                && engine.env().config().edge().outboxLimits() != null) {
             batches.add(args.copy(2));
             bytes += args.length(2);
             while (bytes > MAX_BYTES) {

@@ -9,7 +9,7 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.FollowUp;
-import io.clusterjar.engine.persistence.aof.AofQueueLength;
+import io.clusterjar.engine.persistence.aof.checked.AofQueueLength;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.protocol.Args;
@@ -100,7 +100,7 @@ public final class EventKeys implements FollowUp.Source {
 
     @Override
     public @Nullable FollowUp unwrap(Connection client, Args args) {
-        QueueLimits limits = config.outboxLimits();
+        QueueLimits limits = config.edge().outboxLimits();
         if (limits == null || args.count() < 3 || !args.is(0, "clusterjar.event")) {
             return null;
         }
@@ -133,7 +133,7 @@ public final class EventKeys implements FollowUp.Source {
         if (keys <= 0) {
             throw new CommandError("ERR An event needs a valid command with a key");
         }
-        return config.siteCopies() == 0 ? 0 : Slots.slotOf(request.copy(finder.argIndex(0)));
+        return config.edge().siteCopies() == 0 ? 0 : Slots.slotOf(request.copy(finder.argIndex(0)));
     }
 
     private void requireRoom(QueueLimits limits, int slot, int entryBytes) {
@@ -227,7 +227,7 @@ public final class EventKeys implements FollowUp.Source {
 
     /** Returns the events of a master that has no outbox to deliver them. The result can be ten seconds old. */
     public long countStranded() {
-        if (config.outboxLimits() != null
+        if (config.edge().outboxLimits() != null
                 || engine.role().isReplica()
                 || engine.role().isLoading()) {
             return 0;
@@ -241,7 +241,7 @@ public final class EventKeys implements FollowUp.Source {
     private void count() {
         Object current = generation.get();
         countedAtMs = engine.env().monotonicMs();
-        if (config.siteCopies() == 0) {
+        if (config.edge().siteCopies() == 0) {
             candidates.set(0);
         } else if (!current.equals(searchedGeneration) || countedAtMs - searchedAtMs >= SEARCH_PERIOD_MS) {
             searchedAtMs = countedAtMs;

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
@@ -49,7 +50,7 @@ final class IndexWrites {
     /** An edge replica keeps its indexes through a full resync, so its master can create one that it already has. */
     private void dropIfOutdated(Call call, String name) {
         ServerConfig config = indexes.context().config();
-        boolean keepsIndexes = config.protectsData() && config.siteCopies() == 0;
+        boolean keepsIndexes = config.edge() instanceof EdgeSettings.Machine;
         Index index = keepsIndexes && call.mustObey() && indexes.hasIndex(name) ? indexes.find(name) : null;
         if (index != null) {
             Schema received = Schema.parse(name, call.args().texts(2));

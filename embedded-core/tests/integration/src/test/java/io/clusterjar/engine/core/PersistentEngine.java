@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.admin.EngineCommands;
 import io.clusterjar.engine.command.generic.GenericCommands;
+import io.clusterjar.engine.persistence.aof.AofFormat;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.offheap.Checkpoints;
 import io.clusterjar.engine.persistence.rdb.MemoryBlobStore;
@@ -54,6 +55,7 @@ final class PersistentEngine {
                 snapshotWriter,
                 saving,
                 disk,
+                AofFormat.PLAIN,
                 () -> {});
         checkpoints = new Checkpoints(
                 engine.env(),

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
 import io.clusterjar.engine.util.Bytes;
 import java.nio.ByteBuffer;

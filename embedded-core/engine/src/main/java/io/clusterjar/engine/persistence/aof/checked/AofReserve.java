@@ -1,6 +1,5 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
-import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.time.Timers;
 import java.io.UncheckedIOException;
@@ -37,19 +36,19 @@ final class AofReserve {
 
     private final byte[] lines = new byte[HEADROOM_BYTES];
     private final Timers timers;
-    private final AofErrors errors;
+
     private final Disk disk;
     private long endBytes;
+    private @Nullable String failure;
     private boolean padded;
     /** A moving average. */
     private long syncBytes;
 
     private Timers.@Nullable Timer retry;
 
-    AofReserve(NodeEnvironment env, Disk disk, AofErrors errors) {
+    AofReserve(Timers timers, Disk disk) {
         this.disk = disk;
-        timers = env.timers();
-        this.errors = errors;
+        this.timers = timers;
         for (int i = 0; i < lines.length; i++) {
             lines[i] = paddingAt(i);
         }
@@ -63,11 +62,12 @@ final class AofReserve {
         };
     }
 
-    /** Pads the file so that it can grow to a length and keep its headroom, or sets the error that rejects writes. */
-    void cover(Disk.Appender file, long lengthBytes) {
-        boolean failed = errors.hasReserveError();
+    /** Pads the file so that it can grow to a length and keep its headroom. Returns null, or the failure. */
+    @Nullable
+    String cover(Disk.Appender file, long lengthBytes) {
+        boolean failed = failure != null;
         if (failed ? retry != null : lengthBytes + HEADROOM_BYTES <= endBytes) {
-            return;
+            return failure;
         }
         long unpaddedEnd = lengthBytes + UNPADDED_BYTES;
         if (!failed
@@ -75,7 +75,7 @@ final class AofReserve {
                 && disk.volume().missingBytes(unpaddedEnd - file.lengthBytes()) == 0) {
             endBytes = unpaddedEnd;
             padded = false;
-            return;
+            return null;
         }
         // A retry asks for more, so that health does not change with each write.
         long end = (lengthBytes + HEADROOM_BYTES + (failed ? 2 : 1) * CHUNK_BYTES) / LINE_BYTES * LINE_BYTES;
@@ -83,12 +83,12 @@ final class AofReserve {
             file.preallocate(end, lines);
             endBytes = end;
             padded = true;
-            errors.setReserveError(null);
+            failure = null;
         } catch (UncheckedIOException e) {
-            errors.warn("Cannot extend the AOF file: " + Disk.reason(e));
-            errors.setReserveError(Disk.reason(e));
+            failure = Disk.reason(e);
             retry = timers.after(RETRY_MS, () -> retry = null); // the end of that iteration retries
         }
+        return failure;
     }
 
     void onSync(long lengthBytes) {

@@ -1,6 +1,8 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.persistence.aof.AofFiles;
+import io.clusterjar.engine.persistence.aof.AofManifest;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.replication;
+package io.clusterjar.engine.site.upstream;
 
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.RespValue;

@@ -1,6 +1,11 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.persistence.aof.AofFiles;
+import io.clusterjar.engine.persistence.aof.AofInventory;
+import io.clusterjar.engine.persistence.aof.AofManifest;
+import io.clusterjar.engine.persistence.aof.AofReader;
+import io.clusterjar.engine.persistence.aof.CorruptAofException;
 import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
 import io.clusterjar.engine.persistence.rdb.RdbVisitor;

@@ -1,20 +1,25 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.persistence.aof.AofFiles;
+import io.clusterjar.engine.persistence.aof.AofFormat;
+import io.clusterjar.engine.persistence.aof.AofManifest;
+import io.clusterjar.engine.persistence.aof.CorruptAofException;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the incremental files of an edge node before they are loaded, and cuts a torn tail off the last one. The tail
  * is kept in {@link #TAIL_FILE}. In a file without checksums, only zero bytes count as torn.
  */
-final class AofVerifier implements AutoCloseable {
+final class AofVerifier implements AofFormat.Verifier {
     /** The most recent tail that was cut off, in the node's directory. */
     static final String TAIL_FILE = "torn-tail";
 
@@ -23,13 +28,20 @@ final class AofVerifier implements AutoCloseable {
     private final NodeEnvironment env;
     private final AofFiles files;
     private final Deque<AofManifest.Part> remaining;
+    private final Consumer<AofStamp> onVerified;
     private long startOffset;
     private @Nullable AofFileCheck current;
     private AofStamp stamp = AofStamp.NONE;
     private long cutBytes;
 
-    /** Checks {@code parts}, all of which exist. The first is checked from {@code startOffset}. */
-    AofVerifier(NodeEnvironment env, AofFiles files, List<AofManifest.Part> parts, long startOffset) {
+    /** Checks {@code parts}, all of which exist. The last stamp goes to {@code onVerified}. */
+    AofVerifier(
+            NodeEnvironment env,
+            AofFiles files,
+            List<AofManifest.Part> parts,
+            long startOffset,
+            Consumer<AofStamp> onVerified) {
+        this.onVerified = onVerified;
         this.env = env;
         this.files = files;
         this.startOffset = startOffset;
@@ -37,12 +49,8 @@ final class AofVerifier implements AutoCloseable {
         remaining.remove(files.manifest().base());
     }
 
-    /**
-     * Checks about {@code bytes} more bytes. Returns true when all files are valid.
-     *
-     * @throws CorruptAofException if a file is damaged
-     */
-    boolean verify(long bytes) {
+    @Override
+    public boolean verify(long bytes) {
         for (AofManifest.Part part = remaining.peek(); part != null; part = remaining.peek()) {
             if (!part.checksums()) {
                 acceptUnchecked(part);
@@ -52,6 +60,7 @@ final class AofVerifier implements AutoCloseable {
             startOffset = 0;
             remaining.remove();
         }
+        onVerified.accept(stamp);
         return true;
     }
 
@@ -141,12 +150,8 @@ final class AofVerifier implements AutoCloseable {
         }
     }
 
-    /** Returns the stamp at the end of the AOF. */
-    AofStamp stamp() {
-        return stamp;
-    }
-
-    long cutBytes() {
+    @Override
+    public long cutBytes() {
         return cutBytes;
     }
 

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.site;
+package io.clusterjar.engine.site.upstream;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
@@ -15,7 +15,7 @@ import java.util.Objects;
  * Keeps a client without a login from directing the configured {@code masterauth} to a server of its own. Confined to
  * the node's thread.
  */
-final class UpstreamLogin {
+public final class UpstreamLogin {
     private final String password;
     private final String upstream;
 
@@ -24,7 +24,7 @@ final class UpstreamLogin {
         upstream = config.text(ConfigKey.REPLICAOF);
     }
 
-    static void protect(Engine engine) {
+    public static void protect(Engine engine) {
         UpstreamLogin login = new UpstreamLogin(engine.env().config());
         if (!login.password.isEmpty() && !login.upstream.isEmpty()) {
             for (String name : List.of("replicaof", "slaveof", "failover")) {

@@ -1,5 +1,6 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
+import io.clusterjar.engine.persistence.aof.CorruptAofException;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.persistence.aof;
+package io.clusterjar.engine.persistence.aof.checked;
 
 /**
  * The position of an edge node's data in the history of its shard, as its AOF stores it.
