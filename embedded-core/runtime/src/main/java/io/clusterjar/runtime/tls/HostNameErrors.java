@@ -6,11 +6,15 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** A trust manager that decides like the JDK's, and explains why a server has failed the check of its host name. */
+/**
+ * A trust manager that decides like the JDK's, and explains why a server has failed the check of its host name. Like
+ * OpenSSL, it also accepts a name with an underscore.
+ */
 final class HostNameErrors extends X509ExtendedTrustManager {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -27,7 +31,7 @@ final class HostNameErrors extends X509ExtendedTrustManager {
         try {
             delegate.checkServerTrusted(chain, type, socket);
         } catch (CertificateException e) {
-            throw explain(
+            checkAgain(
                     e, chain, type, ((SSLSocket) socket).getHandshakeSession().getPeerHost());
         }
     }
@@ -37,25 +41,42 @@ final class HostNameErrors extends X509ExtendedTrustManager {
         try {
             delegate.checkServerTrusted(chain, type, engine);
         } catch (CertificateException e) {
-            throw explain(e, chain, type, engine.getPeerHost());
+            checkAgain(e, chain, type, engine.getPeerHost());
         }
     }
 
-    /** Returns the failure unchanged unless the chain is valid by itself. */
-    private CertificateException explain(
-            CertificateException failure, X509Certificate[] chain, String type, String host)
+    /** Throws the failure unchanged unless the chain is valid by itself. */
+    private void checkAgain(CertificateException failure, X509Certificate[] chain, String type, String host)
             throws CertificateException {
         try {
             delegate.checkServerTrusted(chain, type);
         } catch (CertificateException untrusted) {
-            return failure;
+            throw failure;
         }
-        return new CertificateException(
+        boolean isIllegalName = failure.getCause() instanceof IllegalArgumentException; // the JDK's last check
+        if (isIllegalName && host.contains("_") && hasName(chain[0], host)) {
+            return;
+        }
+        throw new CertificateException(
                 "The server's certificate is for " + namesIn(chain[0]) + ", not for " + host + ". Connect to a name"
                         + " that it has, or issue one for " + host + ". To accept any certificate of the CA, use"
                         + " Upstream.checkingHostName(false), --replica-of-tls-check-host=false with --replica-of,"
                         + " --outbox-tls-check-host=false, or their clusterjar.edge properties",
                 failure);
+    }
+
+    private static boolean hasName(X509Certificate certificate, String host) throws CertificateException {
+        Collection<List<?>> entries = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+        List<String> names = entries.stream()
+                .filter(entry -> entry.get(0).equals(DNS_NAME))
+                .map(entry -> String.valueOf(entry.get(1)))
+                .toList();
+        if (names.isEmpty()) {
+            return Stream.of(certificate.getSubjectX500Principal().getName().split("(?<!\\\\),", -1))
+                    .anyMatch(("CN=" + host)::equalsIgnoreCase);
+        }
+        String wildcard = host.replaceFirst("^[^.]+(?=\\.[^.]+\\.)", "*");
+        return names.stream().anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
     }
 
     private static String namesIn(X509Certificate certificate) throws CertificateException {
