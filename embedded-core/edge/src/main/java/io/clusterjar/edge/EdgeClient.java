@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of an {@link EdgeRedis}. It executes commands for this machine's slots in process, and follows redirects to
- * other machines. Immutable and thread-safe. Up to 256 commands run at once, and further callers wait.
+ * other machines. Immutable and thread-safe. Up to 256 commands run at once, beside 4,096 that can block, and
+ * further callers wait.
  *
  * <p>Until its {@linkplain #withTimeout timeout}, the client retries a command that was certainly not executed: after
  * {@code MOVED}, {@code ASK}, {@code TRYAGAIN}, {@code CLUSTERDOWN}, {@code LOADING} or {@code NOREPLICAS}, and while the

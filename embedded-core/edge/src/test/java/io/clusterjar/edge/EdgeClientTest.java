@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.access.Handles;
@@ -95,21 +94,19 @@ class EdgeClientTest {
         assertThat(popped.get()).isEqualTo(List.of("b", "job"));
     }
 
-    @Test
     @Tag("slow")
-    void shouldTimeOutWhenAllSessionsAreInUse() {
-        for (int i = 0; i < 256; i++) {
+    @Test
+    void shouldServeOtherCommandsWhileManyAreBlocked() {
+        int blocked = 300;
+        for (int i = 0; i < blocked; i++) {
             threads.execute(() -> client.withTimeout(Duration.ofMinutes(3)).execute("BLPOP", "a", "0"));
         }
-        awaitBlocked("a", 256);
+        awaitBlocked("a", blocked);
 
-        assertThatThrownBy(() -> client.withTimeout(Duration.ofMillis(1)).get("b"))
-                .isExactlyInstanceOf(ClusterjarException.class)
-                .hasMessageEndingWith("before sending GET, because 256 commands are in progress");
-        for (int i = 0; i < 256; i++) {
-            cluster.masterOf("a").execute("RPUSH", "a", "job");
-        }
         assertThat(client.get("b")).isNull();
+        for (int i = 0; i < blocked; i++) {
+            assertThat(client.execute("RPUSH", "a", "job")).isEqualTo(1L);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.protocol.RespValue;
@@ -11,17 +12,24 @@ import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lends each command a {@link Session}, so that a blocked command delays no other. Thread-safe. */
 public final class SessionPool implements AutoCloseable {
-    /** The number of commands that run at once. */
+    /** The number of commands that run at once, apart from those that can block. */
     static final int MAX_SESSIONS = 256;
+    /** The number of blocking commands that run at once. It leaves most of {@code maxclients} to other clients. */
+    static final int MAX_BLOCKED_SESSIONS = 4096;
+
     /** How long {@link #close} waits for the commands in progress. */
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -38,6 +46,8 @@ public final class SessionPool implements AutoCloseable {
 
     private final Semaphore firstPermit = new Semaphore(1);
     private final Semaphore otherPermits = new Semaphore(MAX_SESSIONS - 1);
+    private final Semaphore blockedPermits = new Semaphore(MAX_BLOCKED_SESSIONS);
+    private final Set<String> blockingCommands;
     /** Guarded by itself. The most recently used session is first. */
     private final Deque<Session> idle = new ArrayDeque<>();
 
@@ -58,6 +68,10 @@ public final class SessionPool implements AutoCloseable {
         host = new ClientHost(launcher.runtime(), nodes.first().node());
         waits = new Waits(launcher.runtime());
         commands = launcher.query(() -> nodes.first().node().commandServer().commands());
+        blockingCommands = commands.stream()
+                .filter(spec -> spec.has(CommandFlag.BLOCKING))
+                .map(CommandSpec::name)
+                .collect(Collectors.toUnmodifiableSet());
         first = newSession();
     }
 
@@ -68,7 +82,10 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if the command has changed nothing
      */
     public RespValue execute(byte[][] command, CallOptions options) throws IOException {
-        return run(command, options, (session, limit) -> session.execute(command, options, limit));
+        return run(
+                Collections.singletonList(command),
+                options,
+                (session, limit) -> session.execute(command, options, limit));
     }
 
     /**
@@ -77,21 +94,21 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if no command was sent
      */
     public List<Outcome> executeAll(List<byte[][]> commands, CallOptions options) throws IOException {
-        return run(commands.getFirst(), options, (session, limit) -> session.executeAll(commands, options, limit));
+        return run(commands, options, (session, limit) -> session.executeAll(commands, options, limit));
     }
 
     private interface Work<T> {
         T run(Session session, Duration limit) throws IOException, InterruptedException;
     }
 
-    private <T> T run(byte[][] command, CallOptions options, Work<T> work) throws IOException {
+    private <T> T run(List<byte[][]> batch, CallOptions options, Work<T> work) throws IOException {
         if (options.event() != null) {
             hasSentEvents = true;
         }
         try {
-            return firstPermit.tryAcquire() ? runInFirst(options, work) : runInOther(command, options, work);
+            return firstPermit.tryAcquire() ? runInFirst(options, work) : runInOther(batch, options, work);
         } catch (InterruptedException e) {
-            throw Call.interrupted(command, e);
+            throw Call.interrupted(batch.getFirst(), e);
         } catch (LinkageError e) {
             onUnusableClass.accept(e);
             throw e;
@@ -115,13 +132,18 @@ public final class SessionPool implements AutoCloseable {
         }
     }
 
-    private <T> T runInOther(byte[][] command, CallOptions options, Work<T> work)
+    private <T> T runInOther(List<byte[][]> batch, CallOptions options, Work<T> work)
             throws IOException, InterruptedException {
         checkOpen();
         long startNs = waits.nowNs();
-        if (!waits.acquire(otherPermits, options.timeout().toNanos())) {
+        boolean mayBlock = batch.stream()
+                .anyMatch(command ->
+                        blockingCommands.contains(Call.nameOf(command).toLowerCase(Locale.ROOT)));
+        Semaphore permits = mayBlock ? blockedPermits : otherPermits;
+        if (!waits.acquire(permits, options.timeout().toNanos())) {
             throw new ClusterjarException("Timed out after " + Durations.format(options.timeout()) + " before sending "
-                    + Call.nameOf(command) + ", because " + MAX_SESSIONS + " commands are in progress");
+                    + Call.nameOf(batch.getFirst()) + ", because "
+                    + (mayBlock ? MAX_BLOCKED_SESSIONS + " blocking" : MAX_SESSIONS) + " commands are in progress");
         }
         Session session = takeIdle();
         try {
@@ -132,14 +154,23 @@ public final class SessionPool implements AutoCloseable {
             return work.run(session, options.timeout().minusNanos(waits.nowNs() - startNs));
         } finally {
             if (session != null) {
-                synchronized (idle) {
-                    idle.push(session);
-                }
+                giveBack(session);
             }
-            otherPermits.release();
+            permits.release();
             if (closed) {
                 closeIdle();
             }
+        }
+    }
+
+    private void giveBack(Session session) {
+        Session surplus;
+        synchronized (idle) {
+            idle.push(session);
+            surplus = idle.size() > MAX_SESSIONS ? idle.pollLast() : null;
+        }
+        if (surplus != null) {
+            surplus.close();
         }
     }
 
@@ -180,6 +211,7 @@ public final class SessionPool implements AutoCloseable {
             long endNs = waits.nowNs() + DRAIN_NS;
             awaitReturn(firstPermit, 1, endNs);
             awaitReturn(otherPermits, MAX_SESSIONS - 1, endNs);
+            awaitReturn(blockedPermits, MAX_BLOCKED_SESSIONS, endNs);
         }
         host.close();
         closeIdle();
