@@ -250,6 +250,20 @@ class EdgeCommandTest {
         assertThat(EdgeOptions.ALL).allSatisfy(option -> assertThat(help).containsPattern(option.flag() + "[=\\s]"));
     }
 
+    @Tag("slow")
+    @Test
+    void shouldExitForItsServiceManagerWhenItIsNotLive() throws Exception {
+        try (Invocation edge = edge("data", Map.of(), "--name", "doomed")) {
+            edge.awaitOutput("Ctrl-C");
+            Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().equals("clusterjar-doomed-supervisor"))
+                    .forEach(Thread::interrupt);
+
+            assertThat(edge.exitCode()).isEqualTo(1);
+            assertThat(edge.err()).contains("only a new process can recover", "doomed-supervisor");
+        }
+    }
+
     private Invocation edge(String directory, Map<String, String> variables, String... flags) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.put("CLUSTERJAR_HOME", home.toString());

@@ -8,12 +8,14 @@ import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.ShutdownGuard;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.edge.internal.options.EdgeOptions;
 import java.io.File;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The {@code edge} command. It runs a machine until SIGTERM or Ctrl-C. */
+/** The {@code edge} command. It runs a machine until SIGTERM or Ctrl-C, or until it is not live. */
 @Command(
         name = "edge",
         description = {
@@ -41,6 +43,8 @@ import picocli.CommandLine.Model.CommandSpec;
             "      --peers 10.0.0.1:6379,10.0.0.2:6379,10.0.0.3:6379"
         })
 public final class EdgeCommand implements Callable<Integer> {
+    private static final Duration LIVENESS_INTERVAL = Duration.ofSeconds(2);
+
     private final Context context;
     private final CommandSpec spec;
 
@@ -72,7 +76,13 @@ public final class EdgeCommand implements Callable<Integer> {
                 EdgeRedis edge = start()) {
             print("Local clients connect to "
                     + String.join(", ", EdgeHandles.deployment(edge).addresses()) + ". Press Ctrl-C to stop.");
-            guard.awaitStop();
+            while (!guard.awaitStop(LIVENESS_INTERVAL)) {
+                EdgeHealth health = edge.health();
+                if (!health.isLive()) {
+                    throw new CommandException(
+                            "Exiting, because only a new process can recover: " + String.join("; ", health.reasons()));
+                }
+            }
         } catch (ClusterjarException | UncheckedIOException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
         } finally {

@@ -2,6 +2,7 @@ package io.clusterjar.cli.support;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -49,6 +50,16 @@ public final class ShutdownGuard implements AutoCloseable {
             stop.await();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Like {@link #awaitStop()}, but returns false if the command can continue after this time. */
+    public boolean awaitStop(Duration limit) {
+        try {
+            return stop.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return true;
         }
     }
 
