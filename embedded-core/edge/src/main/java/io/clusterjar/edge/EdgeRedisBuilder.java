@@ -18,6 +18,7 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.outbox.OutboxOptions;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.net.Address;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -514,7 +515,8 @@ public final class EdgeRedisBuilder {
                 upstream,
                 outbox.limits(),
                 confirmReplies,
-                listeners);
+                listeners,
+                new DiskBudget());
     }
 
     /**

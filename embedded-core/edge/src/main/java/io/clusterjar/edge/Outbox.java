@@ -4,6 +4,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,21 +52,32 @@ public final class Outbox {
     }
 
     /**
-     * Queues an event. It is fsynced when this method returns. It never waits for the central server.
+     * Queues an event. It is fsynced when this method returns. It never waits for the central server. Concurrent
+     * calls share their fsyncs. An interrupt does not end the call.
      *
      * @param event 1 to 1,000 fields, with at most 256 KiB of names and values in UTF-8
      * @throws IllegalArgumentException if the event is empty or too large
-     * @throws OutboxFullException if the outbox has reached its {@linkplain EdgeRedisBuilder#outboxLimit limit}
-     * @throws ClusterjarException if the outbox is closed or its disk has failed. It recovers when the disk does.
-     *     After a failed fsync, or an interrupt during the call, the event may still be delivered.
+     * @throws OutboxFullException if the outbox has reached its {@linkplain EdgeRedisBuilder#outboxLimit limit}, or
+     *     the disk or the heap is nearly full
+     * @throws UnconfirmedWriteException if the disk has failed during the call, so that the event may still be delivered
+     * @throws ClusterjarException if the outbox is closed or its disk has failed earlier. The event is then not queued.
+     *     The outbox recovers when the disk does.
      */
     public void add(Map<String, String> event) {
-        service.add(fields(event, Bytes::utf8));
+        store(fields(event, Bytes::utf8));
     }
 
     /** Like {@link #add}, for binary values. */
     public void addBytes(Map<String, byte[]> event) {
-        service.add(fields(event, Function.identity()));
+        store(fields(event, Function.identity()));
+    }
+
+    private void store(List<byte[]> fields) {
+        try {
+            service.add(fields);
+        } catch (UncheckedIOException e) {
+            throw new UnconfirmedWriteException(e.getMessage(), e);
+        }
     }
 
     static <V> List<byte[]> fields(Map<String, V> event, Function<V, byte[]> encoder) {

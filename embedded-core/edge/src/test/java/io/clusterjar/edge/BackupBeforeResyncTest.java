@@ -304,22 +304,18 @@ class BackupBeforeResyncTest {
     }
 
     @Test
-    void shouldNotReplaceAMuchLargerCopyWhenItHasFourBackups() throws IOException {
+    void shouldKeepTheOldestTheLargestAndTheNewestCopyAndResync() throws IOException {
         edge = replica().start();
         for (int count : List.of(10, 300, 20, 200, 100)) {
             resync(keys("of" + count + ":", count));
         }
         List<Path> before = backups();
-
         resync(keys("last", 1));
-        List<Path> after = backups();
-        central.send(rdb(11, ""));
+        resync("");
 
-        assertThat(after).hasSize(4).contains(before.get(0), before.get(1), before.get(3));
-        assertThat(after).doesNotContain(before.get(2));
-        awaitReason("has 4 such backups");
-        assertThat(backups()).isEqualTo(after);
-        assertThat(edge.client().get("last0")).isEqualTo("v");
+        assertThat(backups()).hasSize(4).contains(before.get(0), before.get(1), before.get(3));
+        assertThat(String.valueOf(backups().getLast().getFileName())).startsWith("before-resync-6-");
+        assertThat(edge.client().get("last0")).isNull();
     }
 
     @Test
@@ -355,15 +351,11 @@ class BackupBeforeResyncTest {
     void shouldNeverReplaceABackupOfItsOwnWrites() throws IOException {
         edge = replica().config("replica-read-only", "no").start();
         resync("");
-        for (int round = 1; round <= 4; round++) {
+        for (int round = 1; round <= 5; round++) {
             edge.client().set("own", "v");
             resync("");
         }
-        edge.client().set("larger" + "x".repeat(10), "value");
 
-        central.send(rdb(11, ""));
-
-        awaitReason("has 4 such backups");
-        assertThat(edge.client().execute("DBSIZE")).isEqualTo(1L);
+        assertThat(backups()).hasSize(5).allMatch(file -> file.toString().endsWith("-own.rdb"));
     }
 }

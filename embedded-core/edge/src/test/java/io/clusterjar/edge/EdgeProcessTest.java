@@ -84,7 +84,7 @@ class EdgeProcessTest {
                 try {
                     edge.client().set("key" + keys, VALUE);
                 } catch (RedisErrorException refused) {
-                    if (!String.valueOf(refused.getMessage()).contains("OOM")) {
+                    if (!String.valueOf(refused.getMessage()).matches("(?s).*OOM .*Java heap is full.*")) {
                         throw refused;
                     }
                     return keys;

@@ -25,12 +25,16 @@ import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +111,24 @@ class OutboxTest {
             String clients = (String) edge.outbox().service().node().execute("CLIENT", "LIST");
             assertThat(clients.lines()).hasSizeLessThan(5);
         }
+    }
+
+    /** Each fsync of the outbox ends a batch with a checksum. */
+    @Tag("slow")
+    @Test
+    void shouldShareFsyncsBetweenConcurrentCalls() throws IOException {
+        try (EdgeRedis edge = fixture.machine(directory, OFFLINE).start()) {
+            try (Fault _ = edge.outbox().service().node().disk().slow(Duration.ofMillis(200));
+                    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                range(0, 64).forEach(n -> threads.execute(() -> add(edge, n, n + 1)));
+            }
+            assertThat(edge.outbox().pending()).isEqualTo(64);
+        }
+
+        Path aof = directory.resolve("outbox/node-1/appendonlydir/appendonly.aof.1.incr.aof");
+        assertThat(Files.readAllLines(aof))
+                .filteredOn(line -> line.startsWith("#cj1"))
+                .hasSizeBetween(1, 32);
     }
 
     @Test

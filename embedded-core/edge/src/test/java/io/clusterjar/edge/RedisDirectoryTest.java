@@ -1,6 +1,7 @@
 package io.clusterjar.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.StartFailedException;
@@ -10,9 +11,11 @@ import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.ScriptedUpstream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -138,5 +141,19 @@ class RedisDirectoryTest {
         assertHasOrder(EdgeRedis.builder(data));
 
         assertThat(CapturedLog.lines()).noneMatch(line -> line.contains("move it to"));
+    }
+
+    @Test
+    void shouldLoadACompleteDumpAfterItHasRefusedAnIncompleteOne(@TempDir Path root) throws IOException {
+        byte[] complete = ScriptedUpstream.rdb(11, ScriptedUpstream.string("price", "5"));
+        Path dump = Files.createDirectories(root.resolve("node-1")).resolve("dump.rdb");
+        Files.write(dump, Arrays.copyOf(complete, 14));
+        assertThatThrownBy(() -> EdgeRedis.builder(root).start()).hasMessageContaining(dump.toString());
+
+        Files.write(dump, complete);
+
+        try (EdgeRedis edge = EdgeRedis.builder(root).start()) {
+            assertThat(edge.client().get("price")).isEqualTo("5");
+        }
     }
 }

@@ -55,14 +55,20 @@ class ScheduledBackupTest {
         return Path.of(event.substring(WROTE.length()));
     }
 
+    private void recordAsOwn(Path file) throws IOException {
+        String line = file.getFileName().toString().replaceFirst("backup-(\\w+)-(.*)\\.rdb", "2 $1 $2");
+        Files.writeString(directory.resolve("data/backup-id"), line);
+    }
+
     /** Renames a backup as if it had been written earlier. */
-    private static void age(Path file, Duration age) throws IOException {
+    private void age(Path file, Duration age) throws IOException {
         String time = Instant.now()
                 .minus(age)
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString()
                 .replaceAll("[-:]", "");
-        Files.move(file, file.resolveSibling(file.getFileName().toString().replaceFirst("\\d{8}T\\d{6}Z", time)));
+        recordAsOwn(Files.move(
+                file, file.resolveSibling(file.getFileName().toString().replaceFirst("\\d{8}T\\d{6}Z", time))));
     }
 
     @Tag("slow")
@@ -141,6 +147,7 @@ class ScheduledBackupTest {
         }
         String name = first.getFileName().toString().replaceFirst("-000001-.*", "-000002-19700101T000100Z.rdb");
         Path last = Files.copy(first, first.resolveSibling(name));
+        recordAsOwn(last);
 
         try (EdgeRedis edge = options().start()) {
             BackupScheduler.start(edge.machine(), new BackupSchedule(backups(), Duration.ofHours(6), 1), file -> {

@@ -182,16 +182,21 @@ class StoppedReplicaTest {
     }
 
     @Test
-    void shouldNotReconnectWhenItHasStopped() {
+    void shouldGetPastTheCommandWithOneFullResync() {
         try (EmbeddedRedis central = central()) {
             ClusterNode master = central.initialMaster();
             try (EdgeRedis edge = replicaOf(central.port()).start()) {
                 awaitHealthy(edge);
                 master.execute("MSETEX", "1", "price", "5");
                 awaitStop(edge);
-                edge.machine().deployment().clock().advance(Duration.ofMinutes(2));
+
+                edge.machine().deployment().clock().advance(Duration.ofSeconds(11));
+
+                awaitKey(edge, "price");
+                awaitHealthy(edge);
             }
-            assertThat(String.valueOf(master.execute("INFO", "stats"))).contains("sync_partial_ok:0\r");
+            assertThat(String.valueOf(master.execute("INFO", "stats")))
+                    .contains("sync_full:2\r", "sync_partial_ok:0\r");
         }
     }
 
@@ -302,7 +307,7 @@ class StoppedReplicaTest {
     @CsvSource({
         "EXEC, command EXEC",
         "MULTI;SET a 1;PUBLISH news;EXEC, command EXEC",
-        "MULTI;SET a 1;RPUSH a 1;EXEC, REPLICAOF NO ONE",
+        "MULTI;SET a 1;RPUSH a 1;EXEC, The log has the error",
         "MULTI;SELECT 1;SET a 1;MOVE a 2 REPLACE;EXEC, command MOVE",
         "FCALL missing 0, command FCALL",
         "FUNCTION LOAD text, command FUNCTION LOAD",

@@ -63,19 +63,14 @@ public final class DamageRecovery {
         ServerConfig config = node.definition().config();
         boolean hasOtherCopy = config.edge().siteCopies() > 0
                 || !config.text(ConfigKey.REPLICAOF).isEmpty();
-        if (!hasOtherCopy && !config.edge().keepsDataBeforeDamage()) {
+        if (!hasOtherCopy && !config.edge().holdsOutbox()) {
             throw new IllegalStateException(
                     damage + ". No other node has this data, so " + node.name() + " does not start empty. Restore a"
                             + " backup with restoreReplacing(..), or move "
                             + node.disk().path() + " away to start without data",
                     cause);
-        } else if (files.count() >= DamagedFiles.MAX_SETS) {
-            throw new IllegalStateException(
-                    damage + ". " + node.name() + " has already set damaged files aside " + DamagedFiles.MAX_SETS
-                            + " times. Check the disk, and remove " + files.location(),
-                    cause);
         }
-        String rest = cause != null && config.edge().keepsDataBeforeDamage() ? files.setAsideFromDamage(damage) : null;
+        String rest = cause != null && config.edge().holdsOutbox() ? files.setAsideFromDamage(damage) : null;
         if (rest != null) {
             report(node, "starts with the data before the damage: ", rest);
         } else {

@@ -25,10 +25,10 @@ public final class MachineFaults {
     }
 
     public void failFsync(ManagedNode node, boolean on) {
-        change(
-                node,
-                on ? "disk fails to sync" : "disk syncs again",
-                () -> node.disk().setFailsFsync(on));
+        change(node, on ? "disk fails to sync" : "disk syncs again", () -> {
+            node.disk().setLosesUnsynced(node.definition().config().edge().protectsData());
+            node.disk().setFailsFsync(on);
+        });
     }
 
     public void fillDisk(ManagedNode node, boolean on) {

@@ -15,7 +15,6 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.config.EdgeSettings;
-import io.clusterjar.engine.node.DamagedFiles;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -179,17 +178,14 @@ class DamageRecoveryTest {
     }
 
     @Test
-    void shouldKeepEverySetAndRefuseToStartAtTheLimit() {
+    void shouldKeepEverySetAndStartHoweverOftenFilesAreDamaged() {
         Map<String, byte[]> files = intact;
-        for (int set = 1; set <= DamagedFiles.MAX_SETS; set++) {
+        for (int set = 1; set <= 17; set++) {
             edge.restartWith(with(files, NODES, new byte[set]));
             files = edge.files();
         }
-        Map<String, byte[]> damaged = resized(files, NODES, 0);
 
-        assertThatThrownBy(() -> edge.restartWith(damaged))
-                .hasMessageEndingWith("16 times. Check the disk, and remove /node-1/damaged-*");
-        for (int set = 1; set <= DamagedFiles.MAX_SETS; set++) {
+        for (int set = 1; set <= 17; set++) {
             assertThat(edge.disk.read("damaged-" + set + "/" + NODES)).hasSize(set);
         }
     }

@@ -56,6 +56,14 @@ public interface Call {
         return false;
     }
 
+    /**
+     * Returns true if the parameters of a module apply to this command. Our own masters and AOFs make their effect
+     * explicit, but a central server may be a Redis, which does not.
+     */
+    default boolean usesModuleParameters() {
+        return !mustObey();
+    }
+
     default boolean isFromScript() {
         return false;
     }

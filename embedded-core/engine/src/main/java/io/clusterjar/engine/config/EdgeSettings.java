@@ -12,10 +12,9 @@ public sealed interface EdgeSettings {
     /**
      * The node of a machine without peers. Its master, if any, is a central server.
      *
-     * @param keepsDataBeforeDamage true to start with what precedes the damage in its files, although no other node has
-     *     the rest
+     * @param holdsOutbox true for the private node of an outbox. After damage, it starts with the events before that.
      */
-    record Machine(boolean confirmsReplies, @Nullable QueueLimits outboxLimits, boolean keepsDataBeforeDamage)
+    record Machine(boolean confirmsReplies, @Nullable QueueLimits outboxLimits, boolean holdsOutbox)
             implements EdgeSettings {}
 
     /** A node of a site, in which each shard has {@code siteCopies} nodes. */
@@ -48,7 +47,7 @@ public sealed interface EdgeSettings {
         return null;
     }
 
-    default boolean keepsDataBeforeDamage() {
+    default boolean holdsOutbox() {
         return false;
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.port.disk.DiskBudget;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,22 @@ public final class MachineLink {
         Future<?> addEvent(List<byte[]> fields);
     }
 
+    private final DiskBudget diskBudget;
     private volatile @Nullable Handler handler;
     private volatile String announcedIp = "";
     private volatile boolean defersFreePort;
+
+    public MachineLink() {
+        this(new DiskBudget());
+    }
+
+    public MachineLink(DiskBudget diskBudget) {
+        this.diskBudget = diskBudget;
+    }
+
+    public DiskBudget diskBudget() {
+        return diskBudget;
+    }
 
     /** Makes a node that starts without a port open none, instead of a free one. Setting the parameter opens it. */
     public void deferFreePort() {

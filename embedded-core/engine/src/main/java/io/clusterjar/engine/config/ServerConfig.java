@@ -229,6 +229,11 @@ public final class ServerConfig {
         affected.forEach(Listener::run);
     }
 
+    /** Returns true for a node of the standalone server. */
+    public boolean hasOwnProcess() {
+        return workingDirectory != null;
+    }
+
     public void edge(EdgeSettings settings) {
         edge = settings;
     }
@@ -782,7 +787,7 @@ public final class ServerConfig {
 
     /** Rejects a non-default value of an unsupported parameter. */
     private void requireSupported(ConfigKey key, boolean isDefault) {
-        boolean isOfProcess = key == ConfigKey.BIND_SOURCE_ADDR && workingDirectory != null;
+        boolean isOfProcess = key == ConfigKey.BIND_SOURCE_ADDR && hasOwnProcess();
         String reason = isDefault || lenient || isOfProcess ? null : UnsupportedParameters.rejectionReason(key);
         if (reason != null) {
             throw new InvalidConfigException(reason);

@@ -29,6 +29,8 @@ public interface CommandCheck {
         DISK,
         /** Writes after an AOF error. */
         AOF,
+        /** Writes that the disk budget of an edge machine has no room for. */
+        SPACE,
         /** {@code min-replicas-to-write}. */
         REPLICAS,
         /** {@code replica-read-only}. */

@@ -345,7 +345,7 @@ public final class Dispatcher {
             command.rejected++;
         }
         client.completedAtRejection = client.completedCommands;
-        replyError(client, rejection.textFor(exec));
+        replyError(client, env.explain(rejection.textFor(exec)));
         if (client.kind() == Caller.Kind.MASTER) {
             if (command != null) {
                 propagationErrors.stopBefore(client, command, command.name(), rejection.text());
@@ -522,11 +522,12 @@ public final class Dispatcher {
             out.truncate(start);
             outcome = clients.largeReplies().tryPostpone(call, e)
                     ? Outcomes.WAITING
-                    : call.reply().error(e.text());
+                    : call.reply().error(env.explain(e.text()));
         } catch (OutOfMemoryError e) {
             out.truncate(start);
             env.memory().await();
-            outcome = call.reply().error(outOfMemoryHandler.handle(call, e).text());
+            outcome = call.reply()
+                    .error(env.explain(outOfMemoryHandler.handle(call, e).text()));
         } finally {
             depth--;
         }
@@ -726,11 +727,11 @@ public final class Dispatcher {
             rest.accept(call);
         } catch (CommandError e) {
             out.truncate(start);
-            out.error(e.text());
+            out.error(env.explain(e.text()));
         } catch (OutOfMemoryError _) {
             out.truncate(start);
             env.memory().await();
-            out.error(CommandError.outOfMemory().text());
+            out.error(env.explain(CommandError.outOfMemory().text()));
         } finally {
             depth--;
         }

@@ -425,6 +425,11 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public boolean usesModuleParameters() {
+        return !mustObey() || (env.options().hasCentralServer() && connection().stream() != null);
+    }
+
+    @Override
     public boolean canReadAllKeys() {
         return !caller().isRestricted() || session().user().mayReadAnyKey(command(), args);
     }

@@ -18,7 +18,7 @@ public final class HeldReplies implements CallListener {
     /** The interval of {@link #onTick}. */
     public static final long TICK_MS = 250;
 
-    static final long MAX_WAIT_MS = 10_000;
+    public static final long MAX_WAIT_MS = 10_000;
 
     /** The state of the rounds. */
     public interface Progress {

@@ -117,4 +117,12 @@ public final class NodeEnvironment {
     public CoreOptions options() {
         return options;
     }
+
+    /** Returns the text of an error reply. Redis' own for a lack of memory would blame a limit that is not set. */
+    public String explain(String error) {
+        return options.namesHeap() && settings.maxMemoryBytes == 0
+                ? error.replace(
+                        "used memory > 'maxmemory'.", "the Java heap is full. Raise -Xmx, or use smaller values.")
+                : error;
+    }
 }

@@ -5,7 +5,9 @@ import io.clusterjar.engine.persistence.aof.checked.AofPrefix;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.site.DamageMarker;
 import io.clusterjar.engine.site.backup.ResyncBackupFile;
+import io.clusterjar.engine.site.events.FormerMasterEvents;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.NodeLog;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the files of a stopped node aside, in numbered sets within its directory. Nothing is deleted.
+ * Sets the files of a stopped node aside, in numbered sets within its directory.
  *
  * <pre>
  * damaged-1.pending             the reason, while files are being moved
@@ -29,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * name matters for that.
  */
 public final class DamagedFiles {
-    /** The number of sets in one directory. A disk that damages files more often needs an operator. */
-    public static final int MAX_SETS = 16;
 
     private static final String PREFIX = "damaged-";
     private static final String PENDING = ".pending";
@@ -66,14 +66,35 @@ public final class DamagedFiles {
         return numbers;
     }
 
-    /** Returns the number of sets. */
-    public int count() {
-        return numbers().size();
-    }
-
-    /** Returns a shell pattern for all sets. */
-    public String location() {
-        return disk.path() + "/" + PREFIX + "*";
+    /**
+     * Deletes the AOF of the oldest set whose data another node has, and returns false if there is none.
+     *
+     * @param isReceiving true if a master is sending its data. Otherwise the node must have recovered already
+     */
+    boolean deleteOneCopy(boolean isReceiving, NodeLog log) {
+        try {
+            List<String> files = disk.list();
+            boolean inSite = config.edge().siteCopies() > 0;
+            boolean hasRecovered =
+                    inSite ? !files.contains(DamageMarker.NAME) : files.contains(FormerMasterEvents.SYNC_FILE);
+            for (int number : numbers()) {
+                String set = PREFIX + number;
+                boolean isCopy = inSite
+                        || (files.contains(nameIn(set, FormerMasterEvents.SYNC_FILE))
+                                && !files.contains(nameIn(set, ResyncBackupFile.OWN_WRITES)));
+                List<String> aof = files.stream()
+                        .filter(file -> file.startsWith(nameIn(set, aofPrefix)))
+                        .toList();
+                if ((isReceiving || hasRecovered) && isCopy && !aof.isEmpty()) {
+                    aof.forEach(disk::delete);
+                    log.warning("Deleted the AOF of " + set + ", because the data needs its space");
+                    return true;
+                }
+            }
+        } catch (UncheckedIOException e) {
+            log.warning("Cannot delete damaged files: " + e.getMessage());
+        }
+        return false;
     }
 
     /** Moves all files to a new set, and returns its reason and location. */

@@ -16,6 +16,7 @@ final class EdgeRules {
                 true,
                 true,
                 edge.confirmsReplies(),
+                true,
                 inSite,
                 inSite ? CoreOptions.FailedWrites.RESYNC : CoreOptions.FailedWrites.STOP);
     }

@@ -30,6 +30,7 @@ import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Net;
@@ -45,6 +46,8 @@ import io.clusterjar.engine.site.MachineRequests;
 import io.clusterjar.engine.site.SiteGuard;
 import io.clusterjar.engine.site.backup.Transfers;
 import io.clusterjar.engine.site.election.Admission;
+import io.clusterjar.engine.site.space.NodeSpace;
+import io.clusterjar.engine.site.space.SpaceCheck;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +82,13 @@ final class NodeParts {
     private final @Nullable Transfers transfers;
 
     private @Nullable SiteGuard site;
+
+    /** Null unless the node belongs to an edge machine. */
+    @Nullable
+    NodeSpace space;
+
+    @Nullable
+    SpaceCheck spaceCheck;
 
     NodeParts(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, ProcessControl process) {
         this.config = config;
@@ -223,6 +233,16 @@ final class NodeParts {
     }
 
     private void installGuard(Net net, CheckedFormat format) {
+        MachineLink machine = config.machineLink();
+        DamagedFiles damaged = new DamagedFiles(disk, config);
+        space = new NodeSpace(
+                engine,
+                aof,
+                disk,
+                machine == null ? new DiskBudget() : machine.diskBudget(),
+                isReceiving -> damaged.deleteOneCopy(isReceiving, engine.env().log()));
+        spaceCheck = new SpaceCheck(
+                engine, space, config.edge().holdsOutbox(), config.edge().siteCopies());
         if (cluster != null && config.edge().siteCopies() > 0) {
             admission = new Admission(cluster, commands.runId(), disk, engine.env());
             site = new SiteGuard(
@@ -232,6 +252,8 @@ final class NodeParts {
                     replication,
                     aof,
                     format,
+                    space,
+                    spaceCheck,
                     disk,
                     scripts,
                     admission,
@@ -241,9 +263,8 @@ final class NodeParts {
             AdminGuard.install(engine, cluster, replication);
             replication.addMachineRequests(admission::run);
         } else {
-            replication.setGuard(new MachineGuard(engine, replication, aof, snapshotWriter, disk));
+            replication.setGuard(new MachineGuard(engine, replication, aof, snapshotWriter, disk, space));
         }
-        MachineLink machine = config.machineLink();
         if (machine != null) {
             replication.addMachineRequests(new MachineRequests(engine, machine)::run);
         }

@@ -76,6 +76,7 @@ public record NodeVitals(
                 || storage.aofError != null
                 || storage.saveBlocksWrites
                 || obstacles.heapFull()
+                || obstacles.isDiskFull()
                 || obstacles.maxMemoryReached()
                 || obstacles.fsyncMs() > LONG_PAUSE_MS
                 || (pause != null && pause.elapsedMs() > LONG_PAUSE_MS);

@@ -3,6 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.site.backup.RestoreNote;
 import java.util.List;
@@ -17,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param maxClientsReached true if new connections are rejected
  * @param pause the longest active pause, or null
  * @param fsyncMs the time for which an fsync of the AOF has been running, or 0
- * @param repliesAwaitFsync true with {@code appendfsync always}
+ * @param repliesAwaitFsync true if no write is acknowledged without that fsync
  * @param unfinishedRestore the note of a restore that runs or was interrupted, or null
  * @param strandedEvents true if this master has queued events, but no outbox
  * @param unsafeSettings a description of each setting that puts the data or its clients at risk
  * @param evictedKeys true if this node of a site has evicted keys since its statistics were reset
+ * @param disk the level of the disk budget
+ * @param replicasFull true if this master refuses growing writes because of the disks of its replicas
  */
 public record WriteObstacles(
         boolean heapFull,
@@ -33,9 +36,11 @@ public record WriteObstacles(
         @Nullable RestoreNote unfinishedRestore,
         boolean strandedEvents,
         List<String> unsafeSettings,
-        boolean evictedKeys) {
-    public static final WriteObstacles NONE =
-            new WriteObstacles(false, false, false, null, 0, false, null, false, List.of(), false);
+        boolean evictedKeys,
+        DiskBudget.Level disk,
+        boolean replicasFull) {
+    public static final WriteObstacles NONE = new WriteObstacles(
+            false, false, false, null, 0, false, null, false, List.of(), false, DiskBudget.Level.ENOUGH, false);
 
     /**
      * A pause of the clients.
@@ -57,11 +62,14 @@ public record WriteObstacles(
                 engine.acceptor().isFull(),
                 longestPause(engine.execution().pauses()),
                 parts.aof.pendingSyncMs(),
-                parts.config.text(ConfigKey.APPENDFSYNC).equals("always"),
+                parts.config.text(ConfigKey.APPENDFSYNC).equals("always")
+                        || parts.config.edge().confirmsAlone(),
                 RestoreNote.of(engine.dataset().databases()),
                 guard != null && guard.countStrandedEvents() > 0,
                 UnsafeSettings.of(parts),
-                parts.config.edge().siteCopies() > 0 && engine.env().stats().evictedKeys > 0);
+                parts.config.edge().siteCopies() > 0 && engine.env().stats().evictedKeys > 0,
+                parts.space == null ? DiskBudget.Level.ENOUGH : parts.space.level(),
+                parts.spaceCheck != null && parts.spaceCheck.areReplicasFull());
     }
 
     private static @Nullable Pause longestPause(Pauses pauses) {
@@ -90,6 +98,11 @@ public record WriteObstacles(
 
     /** Returns true if a write is rejected or has to wait now. */
     public boolean blocksWrites() {
-        return heapFull || maxMemoryReached || pause != null;
+        return heapFull || maxMemoryReached || pause != null || isDiskFull() || replicasFull;
+    }
+
+    /** Returns true if the disk has no room for more data. */
+    public boolean isDiskFull() {
+        return disk.isAtLeast(DiskBudget.Level.NO_GROWTH);
     }
 }

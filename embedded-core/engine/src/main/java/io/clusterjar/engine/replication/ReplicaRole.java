@@ -29,9 +29,14 @@ import org.jspecify.annotations.Nullable;
  * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB. An edge node also waits after a link
  * that has delivered no command, and backs off after any repeated failure of a snapshot.
  *
- * <p>After a {@link FailedCommand}, the replica does not connect until it restarts or gets another master.
+ * <p>After a {@link FailedCommand}, and while its disk lacks space, an edge replica connects only for {@link
+ * ForcedResyncs}.
  */
 final class ReplicaRole implements MasterLink.Owner {
+    private static final String NO_SPACE = "the disk has no room for the master's writes and a rewrite of the AOF";
+    /** The most of the stream that an edge replica applies between two checks of its disk. */
+    private static final int SPACE_CHECK_BYTES = 64 * 1024;
+
     private static final String KEEPS_DATA = ". The replica keeps its previous data";
 
     /** The time after a partial resync in which the commands may be old ones from the master's backlog. */
@@ -45,6 +50,7 @@ final class ReplicaRole implements MasterLink.Owner {
     private final Net net;
     private final MasterLinkLog linkLog;
     private final ResyncBackoff backoff = new ResyncBackoff();
+    private final ForcedResyncs forced = new ForcedResyncs();
     private @Nullable Address master;
     private @Nullable MasterLink link;
     private @Nullable Connection masterClient;
@@ -63,6 +69,10 @@ final class ReplicaRole implements MasterLink.Owner {
 
     private @Nullable String linkFailure;
     private @Nullable String stopReason;
+    private boolean lacksSpace;
+
+    /** True if the current link must not continue the stream. */
+    private boolean isForced;
 
     ReplicaRole(
             NodeEnvironment env,
@@ -268,9 +278,30 @@ final class ReplicaRole implements MasterLink.Owner {
     private void connect(boolean wasInSync) {
         Address to = master;
         ReplicationGuard.Replica guard = guard();
-        if (to != null && stopReason == null && (guard == null || guard.mayConnect())) {
+        updateSpace();
+        isForced = stopReason != null || lacksSpace;
+        if (to != null && (!isForced || forced.isDue(env.monotonicMs())) && (guard == null || guard.mayConnect())) {
             linkLog.connecting(to, wasInSync);
             link = new MasterLink(this, net, to);
+        }
+    }
+
+    private void updateSpace() {
+        boolean lacked = lacksSpace;
+        lacksSpace = replication.space().isLacking();
+        if (lacksSpace && !lacked) {
+            forced.onStopped(env.monotonicMs());
+            linkFailure = linkFailure == null ? NO_SPACE : linkFailure;
+        } else if (lacked && !lacksSpace) {
+            backoff.reset();
+        }
+    }
+
+    /** Closes a link whose writes the disk has no room for. It can continue later at the same offset. */
+    private void stopIfLackingSpace() {
+        updateSpace();
+        if (lacksSpace && link != null && isLinkUp() && !hasPendingCommands()) {
+            link.drop("Stopped replicating, because " + NO_SPACE);
         }
     }
 
@@ -297,6 +328,8 @@ final class ReplicaRole implements MasterLink.Owner {
         if (master == null) {
             return;
         }
+        replication.space().onCron();
+        stopIfLackingSpace();
         MasterLink current = link;
         if (current == null) {
             if (backoff.isDue(env.monotonicMs())) {
@@ -329,6 +362,8 @@ final class ReplicaRole implements MasterLink.Owner {
             String term = guard == null || fsynced < 0 ? null : guard.ackedTerm();
             if (fsynced < 0) {
                 current.send("REPLCONF", "ACK", applied);
+            } else if (term != null && replication.space().isNearlyFull()) {
+                current.send("REPLCONF", "ACK", applied, "FACK", Long.toString(fsynced), "TERM", term, "DISK", "full");
             } else if (term != null) {
                 current.send("REPLCONF", "ACK", applied, "FACK", Long.toString(fsynced), "TERM", term);
             } else {
@@ -368,12 +403,12 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public String replicationId() {
-        return canPartialResync ? replication.replState().id() : "?";
+        return canPartialResync && !isForced ? replication.replState().id() : "?";
     }
 
     @Override
     public long nextOffset() {
-        return canPartialResync ? replication.offset() + 1 : -1;
+        return canPartialResync && !isForced ? replication.offset() + 1 : -1;
     }
 
     @Override
@@ -397,6 +432,9 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void onFullResync() {
+        if (isForced) {
+            forced.onStarted(env.monotonicMs());
+        }
         replication.failover().onSuccess();
         catchUpEndMs = Long.MIN_VALUE;
         resetStream();
@@ -404,7 +442,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public RdbSpool newSpool() {
-        return replication.snapshots().newSpool();
+        return replication.snapshots().newSpool(replication.space().forReceivedSnapshot());
     }
 
     @Override
@@ -420,21 +458,23 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void verify(Supplier<ByteSource> rdb, MasterLink.LoadCallback whenVerified) {
+        ResyncGuard resync = resyncGuard();
         Consumer<@Nullable String> onChecked = failure -> {
             if (failure == null) {
                 whenVerified.onLoaded(true);
             } else {
-                onSnapshotRefused(failure + KEEPS_DATA, backoff.onRefused(env.monotonicMs()), whenVerified);
+                long nowMs = env.monotonicMs();
+                onSnapshotRefused(
+                        failure + KEEPS_DATA,
+                        resync == null ? backoff.onRefused(nowMs) : backoff.onDiscarded(nowMs),
+                        whenVerified);
             }
         };
-        ResyncGuard resync = resyncGuard();
         SnapshotLoader.Verification verification = new SnapshotLoader.Verification(
                 rdb, !SnapshotLoading.swaps(config()), resync == null ? _ -> {} : resync.startComparison());
-        replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (read, failure) -> {
+        replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (_, failure) -> {
             if (failure == null && resync != null) {
                 resync.save(onChecked);
-            } else if (failure != null && resync != null && read.isUnsupported()) {
-                onSnapshotRefused(failure + KEEPS_DATA, backoff.onUnsupported(env.monotonicMs()), whenVerified);
             } else {
                 onChecked.accept(failure);
             }
@@ -495,6 +535,7 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         replication.replicas().disconnectAll();
         dataset.onResynced();
+        replication.space().onSnapshotLoaded();
         ResyncGuard resync = resyncGuard();
         if (resync != null) {
             resync.onLoaded();
@@ -530,6 +571,8 @@ final class ReplicaRole implements MasterLink.Owner {
     @Override
     public void onConnected() {
         linkFailure = null;
+        stopReason = null;
+        replication.space().onSynchronised();
         onStreamReceived();
         backoff.reset();
         if (link != null) {
@@ -584,9 +627,18 @@ final class ReplicaRole implements MasterLink.Owner {
     @Override
     public void onCommands(byte[] bytes, int offset, int length) {
         MasterLink source = link;
-        if (source == null) {
-            return;
+        int stepBytes = replication.guard() == null ? length : SPACE_CHECK_BYTES;
+        for (int done = 0; done < length && source != null && link == source; done += stepBytes) {
+            int count = Math.min(stepBytes, length - done);
+            if (execution.isSuspended() || replication.space().tryAdd((long) unappliedBytes() + count)) {
+                apply(source, bytes, offset + done, count);
+            } else {
+                stopIfLackingSpace();
+            }
         }
+    }
+
+    private void apply(MasterLink source, byte[] bytes, int offset, int length) {
         env.stats().netReplInputBytes += length;
         onStreamReceived();
         Connection client;
@@ -625,14 +677,16 @@ final class ReplicaRole implements MasterLink.Owner {
         }
     }
 
-    /** Closes the link for good. The offset stays before the command, so a restart can continue there. */
+    /** Closes the link. The offset stays before the command, so a restart with other options can continue there. */
     private void stopBefore(FailedCommand failed, MasterLink source) {
         ReplicationGuard guard = Objects.requireNonNull(replication.guard());
         stopReason = "stopped replicating, because it cannot execute the replicated command " + failed.title()
-                + ". It keeps the data from before that command. " + guard.adviceFor(failed);
+                + ". It keeps the data from before that command until a full resync succeeds. "
+                + guard.adviceFor(failed);
         if (env.monotonicMs() < catchUpEndMs) {
             dataCurrentAtMs = dataCurrentBeforeCatchUpMs;
         }
+        forced.onStopped(env.monotonicMs());
         source.drop("");
         linkFailure = "it cannot execute " + failed.title();
         log().warning("The replica has " + stopReason);

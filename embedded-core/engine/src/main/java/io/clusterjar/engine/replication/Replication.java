@@ -273,6 +273,10 @@ public final class Replication
         return guard;
     }
 
+    ReplicationGuard.Space space() {
+        return guard == null ? ReplicationGuard.Space.UNLIMITED : guard.space();
+    }
+
     boolean mayBePromoted() {
         return guard == null || guard.mayBePromoted();
     }

@@ -183,6 +183,7 @@ public final class ReplicationCommands implements CommandGroup {
                 ReplicationGuard guard = replication.guard();
                 if (guard != null && link.isOnline()) {
                     String term = index + 5 < args.count() && args.is(index + 4, "term") ? args.text(index + 5) : "";
+                    guard.onReplicaSpace(call.connection(), index + 7 < args.count() && args.is(index + 6, "disk"));
                     guard.onAck(call.connection(), term, link.ackOffset(), link.fsyncedOffset());
                 }
             } catch (CommandError notANumber) {

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.FailedCommand;
+import io.clusterjar.engine.port.disk.TemporarySpace;
 import io.clusterjar.engine.protocol.RespValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ public interface ReplicationGuard {
     long countStrandedEvents();
 
     Handshake newHandshake();
+
+    Space space();
 
     /** Returns false if neither a sentinel nor {@code FAILOVER} may promote this node. */
     default boolean mayBePromoted() {
@@ -66,9 +69,47 @@ public interface ReplicationGuard {
     /** Called for {@code REPLCONF ACK}. {@code term} is what {@link Replica#ackedTerm} returned, or empty. */
     default void onAck(Connection replica, String term, long offset, long fsyncedOffset) {}
 
+    /** Receives the {@link Space#isNearlyFull} of a replica with each acknowledgement that has a term. */
+    default void onReplicaSpace(Connection replica, boolean isNearlyFull) {}
+
     /** Returns null if this node follows any master, as Redis does. */
     default @Nullable Replica replica() {
         return null;
+    }
+
+    /** The disk space for snapshots, and for the writes of a master. */
+    interface Space {
+        Space UNLIMITED = new Space() {};
+
+        /** Called once a second on a replica. */
+        default void onCron() {}
+
+        /** Returns true if the disk has no room for the master's writes, or has had none for its last snapshot. */
+        default boolean isLacking() {
+            return false;
+        }
+
+        /** Returns false if the disk has no room for this much of the stream, which makes it {@linkplain #isLacking lacking}. */
+        default boolean tryAdd(long bytes) {
+            return true;
+        }
+
+        /** Returns true if the master should add no more data. */
+        default boolean isNearlyFull() {
+            return false;
+        }
+
+        default TemporarySpace forSentSnapshot() {
+            return TemporarySpace.UNLIMITED;
+        }
+
+        default TemporarySpace forReceivedSnapshot() {
+            return TemporarySpace.UNLIMITED;
+        }
+
+        default void onSnapshotLoaded() {}
+
+        default void onSynchronised() {}
     }
 
     /** The requests that precede {@code PSYNC} on one connection. */

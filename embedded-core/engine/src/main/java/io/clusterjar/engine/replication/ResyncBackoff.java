@@ -21,8 +21,8 @@ final class ResyncBackoff {
         return delayMs;
     }
 
-    /** Like {@link #onRefused}, but with a higher limit, for a snapshot that needs another version or a module. */
-    long onUnsupported(long monotonicMs) {
+    /** Like {@link #onRefused}, but with a higher limit, for the snapshot of a central server. */
+    long onDiscarded(long monotonicMs) {
         delayMs = Math.clamp(delayMs * 2, FIRST_DELAY_MS, MAX_RELOAD_DELAY_MS);
         refusedAtMs = monotonicMs;
         return delayMs;

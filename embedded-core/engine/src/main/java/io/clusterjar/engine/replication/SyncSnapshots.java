@@ -6,6 +6,7 @@ import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.TemporarySpace;
 import io.clusterjar.engine.store.Keyspace;
 import java.io.UncheckedIOException;
 
@@ -26,7 +27,11 @@ final class SyncSnapshots {
     }
 
     RdbSpool newSpool() {
-        return new RdbSpool(disk, FILE_PREFIX + ++spoolCount + ".rdb");
+        return newSpool(replication.space().forSentSnapshot());
+    }
+
+    RdbSpool newSpool(TemporarySpace space) {
+        return new RdbSpool(disk, FILE_PREFIX + ++spoolCount + ".rdb", space);
     }
 
     /** Deletes temporary files left by a process that ended during a full resync. */

@@ -24,8 +24,14 @@ final class ScriptPacing {
     private static final long STUCK_SLICE_NS = 1_000_000;
     /** The most work that one slice counts for in real time, because a stall of the JVM can stretch it. */
     private static final long MAX_SLICE_WORK_NS = 400_000_000;
-    /** Longest slice where a script cannot pause: in a transaction, an in-process call, a coroutine or a callback. */
+    /** The most work where a script cannot pause: in a transaction, an in-process call, a coroutine or a callback. */
     static final long UNPAUSED_LIMIT_NS = 5_000_000_000L;
+
+    /** The same for a script that has written on a production node. */
+    private static final long WRITTEN_LIMIT_NS = 300_000_000_000L;
+
+    /** The time between two checks that always counts as work. More counts only if the previous interval was as long. */
+    private static final long MAX_CHECK_WORK_NS = 50_000_000;
 
     private static final long MIN_STUCK_DELAY_MS = 10;
     /** The delay between slices of a stuck script is its age divided by this, so an hour takes some 200 slices. */
@@ -38,6 +44,9 @@ final class ScriptPacing {
     private long sliceStartNs;
     private long sliceBudgetNs;
     private long lastSliceNs;
+    private long unpausedWorkNs;
+    private long checkedNs;
+    private long lastIntervalNs;
 
     ScriptPacing(Processor processor) {
         this.processor = processor;
@@ -53,6 +62,9 @@ final class ScriptPacing {
         processor.limitClockSpeed(!isStuck());
         sliceBudgetNs = isStuck() ? STUCK_SLICE_NS : processor.isRealTime() ? SLICE_NS : STUCK_NS;
         sliceStartNs = nowNs();
+        checkedNs = sliceStartNs;
+        unpausedWorkNs = 0;
+        lastIntervalNs = 0;
     }
 
     /** Ends a slice after which the script pauses. */
@@ -94,13 +106,18 @@ final class ScriptPacing {
     }
 
     /**
-     * Stops a script that has blocked its event loop for too long.
+     * Stops a script that has blocked its event loop for too long. A debugger or a frozen process adds little work.
      *
      * @param canPause whether the script can pause once it has left its coroutine or callback
+     * @param mustFinish true if only a restart of the node can undo the script's writes
      */
-    void checkUnpausedLimit(boolean canPause) {
+    void checkUnpausedLimit(boolean canPause, boolean mustFinish) {
         if (processor.isRealTime()) {
-            if (sliceNs() >= UNPAUSED_LIMIT_NS) {
+            long intervalNs = nowNs() - checkedNs;
+            checkedNs += intervalNs;
+            unpausedWorkNs += Math.min(intervalNs, Math.max(MAX_CHECK_WORK_NS, lastIntervalNs));
+            lastIntervalNs = intervalNs;
+            if (unpausedWorkNs >= (mustFinish ? WRITTEN_LIMIT_NS : UNPAUSED_LIMIT_NS)) {
                 throw new ScriptAbortedException(
                         "Script stopped: it exceeded the time limit in a context where it can't be paused.");
             }

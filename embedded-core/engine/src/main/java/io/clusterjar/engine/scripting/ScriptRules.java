@@ -25,6 +25,7 @@ final class ScriptRules {
     final ServerProfile profile;
     private final CompiledScript script;
     private final Caller caller;
+    private final NodeEnvironment env;
     private final ExecutionState execution;
     private final NestedCalls calls;
     private final boolean readOnly;
@@ -45,6 +46,7 @@ final class ScriptRules {
             Command command,
             Args declared) {
         profile = env.config().profile();
+        this.env = env;
         this.script = script;
         this.caller = caller;
         this.readOnly = readOnly || script.has(ScriptFlag.NO_WRITES);
@@ -108,7 +110,7 @@ final class ScriptRules {
     private @Nullable String checkState(Command command, Args args, boolean writes) {
         Rejection rejection = writes && !hasWritten ? checkFirstWrite(command, args) : null;
         if (rejection != null) {
-            return rejection.text();
+            return env.explain(rejection.text());
         }
         Rejection redirect = calls.check(Stage.SLOTS, caller, command, args);
         if (redirect != null) {
@@ -135,7 +137,7 @@ final class ScriptRules {
 
     /** Checks the node's state before the first write. Later writes are not checked, to keep the script atomic. */
     private @Nullable Rejection checkFirstWrite(Command command, Args args) {
-        for (Stage stage : new Stage[] {Stage.ROLE, Stage.DISK, Stage.AOF, Stage.REPLICAS, Stage.MEMORY}) {
+        for (Stage stage : new Stage[] {Stage.ROLE, Stage.DISK, Stage.AOF, Stage.SPACE, Stage.REPLICAS, Stage.MEMORY}) {
             boolean exempt = stage == Stage.MEMORY && script.has(ScriptFlag.ALLOW_OOM);
             Rejection rejection = exempt ? null : calls.check(stage, caller, command, args);
             if (rejection != null) {

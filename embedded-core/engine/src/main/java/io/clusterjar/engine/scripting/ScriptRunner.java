@@ -13,6 +13,7 @@ import io.clusterjar.engine.core.KeyspaceFork;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.PropagationPanicException;
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -203,6 +204,10 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         } catch (LuaError error) {
             run.error = vm.toErrorTable(error.value(), error.position());
         } catch (ScriptAbortedException stopped) {
+            if (mustFinish(run)) {
+                throw new PropagationPanicException("The script " + run.script.name()
+                        + " has written and does not end. The node stops, which discards its writes");
+            }
             LuaError.SourcePosition position = vm.lua.position();
             vm.lua.reset();
             run.error = vm.toErrorTable(ErrorTables.of(String.valueOf(stopped.getMessage())), position);
@@ -413,8 +418,16 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         if (run.canPause() && canPause) {
             return run.shouldYield();
         }
-        run.pacing.checkUnpausedLimit(run.canPause());
+        run.pacing.checkUnpausedLimit(run.canPause(), mustFinish(run));
         return false;
+    }
+
+    /** Returns true if the script has written on an edge machine or the standalone server, which keep no part of it. */
+    private boolean mustFinish(ScriptRun run) {
+        return run.rules.hasWritten()
+                && run.session == null
+                && !run.killed
+                && (env.config().edge().protectsData() || env.config().hasOwnProcess());
     }
 
     @Override

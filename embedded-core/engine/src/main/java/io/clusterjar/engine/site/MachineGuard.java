@@ -12,6 +12,7 @@ import io.clusterjar.engine.core.SkippedWrite;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
@@ -23,6 +24,8 @@ import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.site.events.FormerMasterEvents;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.Quorum;
+import io.clusterjar.engine.site.space.NodeSpace;
+import io.clusterjar.engine.site.space.ReplicaSpace;
 import io.clusterjar.engine.site.upstream.UpstreamHandshake;
 import io.clusterjar.engine.site.upstream.UpstreamLogin;
 import java.util.List;
@@ -42,19 +45,27 @@ public final class MachineGuard implements ReplicationGuard {
     private final FormerMasterEvents formerEvents;
     private final ResyncProtection resync;
     private final SkippedWrite skippedWrite;
+    private final ReplicaSpace space;
     private UpstreamHandshake handshake = new UpstreamHandshake();
 
     public MachineGuard(
-            Engine engine, Replication replication, AppendOnlyFile aof, SnapshotWriter snapshots, Disk disk) {
+            Engine engine,
+            Replication replication,
+            AppendOnlyFile aof,
+            SnapshotWriter snapshots,
+            Disk disk,
+            NodeSpace nodeSpace) {
+        space = new ReplicaSpace(nodeSpace);
         config = engine.env().config();
         memory = engine.env().memory();
         dataset = engine.dataset();
         this.aof = aof;
         this.replication = replication;
         confirmations = new Confirmations(engine, replication, aof, new OwnDisk(), () -> true);
-        events = new EventKeys(engine, replication::isLoading);
+        events = new EventKeys(
+                engine, replication::isLoading, bytes -> nodeSpace.tryAdd(bytes, DiskBudget.Level.NO_EVENTS));
         formerEvents = new FormerMasterEvents(engine, disk);
-        resync = new ResyncProtection(engine, snapshots, disk, formerEvents);
+        resync = new ResyncProtection(engine, snapshots, disk, formerEvents, space);
         skippedWrite = new SkippedWrite(engine.env(), disk);
         dataset.attachSkippedWrite(skippedWrite);
         UpstreamLogin.protect(engine);
@@ -104,6 +115,11 @@ public final class MachineGuard implements ReplicationGuard {
     public Handshake newHandshake() {
         handshake = new UpstreamHandshake();
         return handshake;
+    }
+
+    @Override
+    public Space space() {
+        return space;
     }
 
     @Override

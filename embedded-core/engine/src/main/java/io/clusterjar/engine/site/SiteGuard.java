@@ -16,6 +16,7 @@ import io.clusterjar.engine.core.Request;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.aof.checked.CheckedFormat;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
@@ -45,6 +46,9 @@ import io.clusterjar.engine.site.slots.SlotOwner;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.engine.site.slots.SlotRequests;
 import io.clusterjar.engine.site.slots.SlotStatus;
+import io.clusterjar.engine.site.space.NodeSpace;
+import io.clusterjar.engine.site.space.ReplicaSpace;
+import io.clusterjar.engine.site.space.SpaceCheck;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -73,6 +77,8 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final GossipRequests gossip;
     private final EventKeys events;
     private final DamageMarker damage;
+    private final SpaceCheck spaceCheck;
+    private final ReplicaSpace space;
     private boolean started;
     /** True if a driver has found no better copy than this one, which has no position. */
     private boolean released;
@@ -86,11 +92,15 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             Replication replication,
             AppendOnlyFile aof,
             CheckedFormat format,
+            NodeSpace nodeSpace,
+            SpaceCheck spaceCheck,
             Disk disk,
             ScriptingService scripts,
             Admission admission,
             BooleanSupplier blocked) {
         this.blocked = blocked;
+        this.spaceCheck = spaceCheck;
+        space = new ReplicaSpace(nodeSpace);
         this.engine = engine;
         this.admission = admission;
         this.cluster = cluster;
@@ -109,7 +119,10 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         hold.begin();
         handshake = new ReplicaHandshake(engine, replication, aof, replica, host);
         gossip = new GossipRequests(engine, cluster, master, stored);
-        events = new EventKeys(engine, this::generation);
+        events = new EventKeys(
+                engine,
+                this::generation,
+                bytes -> nodeSpace.tryAdd(bytes, DiskBudget.Level.NO_EVENTS) && !spaceCheck.areReplicasFull());
         damage = new DamageMarker(disk);
         slotRequests =
                 new SlotRequests(engine, cluster, replication, aof, disk, scripts, copy, master, slots, new SlotRole());
@@ -320,6 +333,16 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     @Override
     public boolean sharesSnapshots() {
         return false;
+    }
+
+    @Override
+    public Space space() {
+        return space;
+    }
+
+    @Override
+    public void onReplicaSpace(Connection replica, boolean isNearlyFull) {
+        spaceCheck.onReplicaReport(replica, isNearlyFull);
     }
 
     @Override

@@ -7,5 +7,8 @@ import java.util.List;
  * have one character per byte.
  *
  * @param command creates the link; empty at the target's end
+ * @param before precedes the creation of the first link of this source
+ * @param after follows the creation of its last link
  */
-public record KeyLink(String source, String target, List<String> command) {}
+public record KeyLink(
+        String source, String target, List<String> command, List<List<String>> before, List<List<String>> after) {}

@@ -1,15 +1,13 @@
 package io.clusterjar.engine.scripting;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ScriptPacingTest {
-    private long nowMs;
-    private boolean clockLimited;
+    private long nowNs;
 
     private final ScriptPacing pacing = new ScriptPacing(new Processor() {
         @Override
@@ -19,52 +17,32 @@ class ScriptPacingTest {
 
         @Override
         public long realNs() {
-            return TimeUnit.MILLISECONDS.toNanos(nowMs);
+            return nowNs;
         }
 
         @Override
-        public void limitClockSpeed(boolean limited) {
-            clockLimited = limited;
-        }
+        public void limitClockSpeed(boolean limited) {}
 
         @Override
         public Timers.Timer nextSlice(long delayMs, Runnable slice) {
-            throw new UnsupportedOperationException();
+            throw new AssertionError("the script cannot pause");
         }
     });
 
-    private void runSlices(int count, long durationMs) {
-        for (int i = 0; i < count; i++) {
-            pacing.beginSlice();
-            nowMs += durationMs;
-            pacing.endSlice();
+    private void work(int checks, long intervalMs) {
+        for (int i = 0; i < checks; i++) {
+            nowNs += intervalMs * 1_000_000;
+            pacing.checkUnpausedLimit(false, false);
         }
     }
 
     @Test
-    void shouldKeepTheClockLimitedWhenTheJvmStallsDuringAShortScript() {
-        runSlices(2, 1_500);
-        runSlices(50, 20);
+    void shouldCountWorkButNotTheTimeOfAFrozenProcess() {
+        pacing.beginSlice();
+        work(100, 1);
+        work(1, 3_600_000);
+        work(4_000, 1);
 
-        assertThat(pacing.isStuck()).isFalse();
-        assertThat(clockLimited).isTrue();
-    }
-
-    @Test
-    void shouldReleaseTheClockAfterTwoSecondsOfWork() {
-        runSlices(100, 20);
-        assertThat(clockLimited).isTrue();
-
-        runSlices(1, 1);
-        assertThat(clockLimited).isFalse();
-    }
-
-    @Test
-    void shouldMeasureTheWholeTimeOfAScriptWhoseSlicesAreAllLong() {
-        runSlices(5, 1_000);
-
-        assertThat(pacing.isStuck()).isTrue();
-        assertThat(pacing.hasRunInRealTimeFor(5_000)).isTrue();
-        assertThat(pacing.hasRunInRealTimeFor(5_001)).isFalse();
+        assertThatThrownBy(() -> work(1_000, 1)).hasMessageContaining("exceeded the time limit");
     }
 }

@@ -46,7 +46,10 @@ class PortableExportTest {
                 FT.SYNUPDATE items drinks tea
                 FT.ALIASUPDATE shop items
                 FT.DICTADD words "th\\xc3\\xa9"
-                TS.CREATERULE {t}source "{t}\\"sums\\"" AGGREGATION sum 10 3""");
+                TS.DEL {t}source 13 13
+                TS.CREATERULE {t}source "{t}\\"sums\\"" AGGREGATION sum 10 3
+                TS.ADD {t}source 13 5 ON_DUPLICATE FIRST
+                TS.ADD {t}source 13 5 ON_DUPLICATE FIRST""");
     }
 
     @Test
@@ -65,12 +68,12 @@ class PortableExportTest {
                     .redirectErrorStream(true)
                     .start();
             assertThat(new String(replay.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
-                    .containsExactly("OK", "OK", "OK", "OK", "1", "OK");
+                    .containsExactly("OK", "OK", "OK", "OK", "1", "1", "OK", "13", "13");
 
             assertThat(node.execute("FT.SEARCH", "shop", "@colour:{green}", "NOCONTENT"))
                     .isEqualTo(List.of(1L, "item:1"));
             node.execute("TS.MADD", "{t}source", "23", "7", "{t}source", "33", "1");
-            assertThat(node.execute("TS.RANGE", "{t}\"sums\"", "-", "+")).hasToString("[[3, 2], [23, 7]]");
+            assertThat(node.execute("TS.RANGE", "{t}\"sums\"", "-", "+")).hasToString("[[3, 2], [13, 5], [23, 7]]");
         }
     }
 

@@ -20,15 +20,14 @@ final class Creation {
     Creation(Call call) {
         this.call = call;
         key = call.args().copy(1);
-        defaults = call.mustObey()
-                ? Settings.DEFAULT
-                : Parameters.defaults(call.config().modules());
+        defaults =
+                call.usesModuleParameters() ? Parameters.defaults(call.config().modules()) : Settings.DEFAULT;
     }
 
     /** Adds the series, and returns true if it has propagated the creation. */
     boolean create(WriteArguments options, boolean withDefaultRules) {
         Series series = new Series(options.settings(defaults, false), options.labels(List.of()));
-        List<DefaultRule> rules = withDefaultRules && !call.mustObey()
+        List<DefaultRule> rules = withDefaultRules && call.usesModuleParameters()
                 ? Parameters.defaultRules(call.config().modules())
                 : List.of();
         for (DefaultRule rule : rules) {

@@ -95,6 +95,10 @@ final class SampleWrites {
             new Creation(call).create(arguments, true);
             series = target(call, 1);
         }
+        if (call.mustObey() && (at == WriteArguments.ABSENT || arguments.isAutomatic(at + 1))) {
+            timestamp =
+                    Math.max(timestamp, series.lastTimestamp()); // Redis propagates no time, and its clock can be ahead
+        }
         if (timestamp < series.lastTimestamp()) {
             throw new CommandError("TSDB: timestamp must be equal to or higher than the maximum existing timestamp");
         }

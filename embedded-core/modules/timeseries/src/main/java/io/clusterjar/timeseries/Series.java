@@ -6,6 +6,7 @@ import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -247,7 +248,16 @@ final class Series extends ModuleValue {
         List<KeyLink> links = new ArrayList<>();
         String own = Bytes.text(key);
         if (sourceKey != null) {
-            links.add(new KeyLink(Bytes.text(sourceKey), own, List.of()));
+            links.add(new KeyLink(Bytes.text(sourceKey), own, List.of(), List.of(), List.of()));
+        }
+        // A new rule has no open bucket. Appending the last sample opens it, and updating that sample fills it.
+        List<List<String>> before = List.of();
+        List<List<String>> after = List.of();
+        if (!isEmpty() && rules.stream().anyMatch(rule -> rule.latest() != null)) {
+            String time = Long.toString(lastTimestamp());
+            List<String> add = List.of("TS.ADD", own, time, Numbers.formatDouble(lastValue()), "ON_DUPLICATE", "FIRST");
+            before = List.of(List.of("TS.DEL", own, time, time));
+            after = List.of(add, add);
         }
         for (Rule rule : rules) {
             String target = Bytes.text(rule.destination());
@@ -259,7 +269,7 @@ final class Series extends ModuleValue {
                     rule.aggregator().lowerCaseName(),
                     Long.toString(rule.buckets().durationMs()),
                     Long.toString(rule.buckets().alignmentMs()));
-            links.add(new KeyLink(own, target, command));
+            links.add(new KeyLink(own, target, command, before, after));
         }
         return links;
     }

@@ -30,6 +30,7 @@ public final class FaultyDisk implements Disk {
     private final Set<AutoCloseable> openFiles = new LinkedHashSet<>();
 
     private boolean failsFsync;
+    private boolean losesUnsynced;
 
     /** Whether an error was injected since the last process started. */
     private boolean hasFailed;
@@ -101,6 +102,11 @@ public final class FaultyDisk implements Disk {
     /** Makes every fsync fail, including that of a file replacement. */
     public void setFailsFsync(boolean fails) {
         failsFsync = fails;
+    }
+
+    /** Makes a failed fsync leave the bytes only in the page cache, as Linux does. Redis does not survive that. */
+    public void setLosesUnsynced(boolean loses) {
+        losesUnsynced = loses;
     }
 
     /** Makes every write fail with {@code ENOSPC}. */
@@ -183,6 +189,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public void writeAgain(String name, long fromBytes) {
+        disk.writeAgain(name, fromBytes);
+    }
+
+    @Override
     public void rename(String from, String to) {
         disk.rename(from, to);
     }
@@ -235,6 +246,11 @@ public final class FaultyDisk implements Disk {
     @Override
     public Volume volume() {
         return disk.volume();
+    }
+
+    @Override
+    public Volume volume(String subdirectory) {
+        return disk.volume(subdirectory);
     }
 
     @Override
@@ -306,6 +322,9 @@ public final class FaultyDisk implements Disk {
         private final String name;
         private final Appender file;
 
+        /** The failure of a background fsync until the node receives it. The kernel reports it to no second fsync. */
+        private volatile @Nullable UncheckedIOException unreported;
+
         OpenAppender(String name, Appender file) {
             this.name = name;
             this.file = file;
@@ -325,19 +344,47 @@ public final class FaultyDisk implements Disk {
         }
 
         @Override
-        public void sync() {
+        public synchronized void sync() {
+            UncheckedIOException earlier = unreported;
+            if (earlier != null) {
+                throw earlier;
+            }
+            loseIfFailing();
             beforeSync(name);
             file.sync();
         }
 
+        private void loseIfFailing() {
+            if (failsFsync && losesUnsynced) {
+                file.loseUnsynced();
+            }
+        }
+
+        private synchronized void syncInBackground() {
+            try {
+                file.sync();
+            } catch (UncheckedIOException e) {
+                unreported = e;
+                throw e;
+            }
+        }
+
         @Override
         public void syncAsync(Consumer<@Nullable Throwable> onDone) {
+            loseIfFailing();
             InjectedDiskException failure = failsFsync ? failure("fsync " + name, "Input/output error") : null;
             if (failure == null && isInMemory()) {
                 file.sync();
+            } else if (failure != null && losesUnsynced) {
+                unreported = failure;
             }
-            Runnable work = failure == null && !isInMemory() ? file::sync : null;
-            owner.runInBackground(syncMs, work, thrown -> onDone.accept(failure == null ? thrown : failure));
+            Runnable work = failure == null && !isInMemory() ? this::syncInBackground : null;
+            owner.runInBackground(syncMs, work, thrown -> {
+                if (failure != null || thrown != null) {
+                    unreported = null;
+                }
+                onDone.accept(failure == null ? thrown : failure);
+            });
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.ChunkedBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,6 +67,15 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
+    public void writeAgain(String name, long fromBytes) {
+        Content file = files.get(name);
+        if (file != null && file.lostTo > file.lostFrom && fromBytes <= file.lostFrom) {
+            file.syncedBytes = Math.min(file.syncedBytes, file.lostFrom);
+            file.lostTo = 0;
+        }
+    }
+
+    @Override
     public void rename(String from, String to) {
         Content file = files.remove(from);
         if (file == null) {
@@ -107,12 +117,17 @@ public final class MemoryDisk implements Disk {
             }
         });
         durable.clear();
-        files.values().forEach(file -> file.truncate(file.syncedBytes));
+        files.values().forEach(Content::losePower);
     }
 
     private static final class Content implements Appender {
         private final ChunkedBuffer bytes;
         private long syncedBytes;
+
+        /** The range that a failed fsync has left only in the page cache. */
+        private long lostFrom;
+
+        private long lostTo;
 
         Content(ChunkedBuffer bytes) {
             this.bytes = bytes;
@@ -129,6 +144,28 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
+        public void loseUnsynced() {
+            lostFrom = lostTo > lostFrom ? lostFrom : syncedBytes;
+            lostTo = bytes.lengthBytes();
+        }
+
+        void losePower() {
+            truncate(syncedBytes);
+            if (lostTo > lostFrom) {
+                byte[] content = new byte[Math.toIntExact(syncedBytes)];
+                try (ByteSource source = bytes.open()) {
+                    for (int at = 0; at < content.length; ) {
+                        at += source.read(content, at, content.length - at);
+                    }
+                }
+                Arrays.fill(content, (int) lostFrom, (int) lostTo, (byte) 0);
+                bytes.truncate(0);
+                bytes.write(content, 0, content.length);
+                lostTo = 0;
+            }
+        }
+
+        @Override
         public long lengthBytes() {
             return bytes.lengthBytes();
         }
@@ -137,6 +174,7 @@ public final class MemoryDisk implements Disk {
         public void truncate(long lengthBytes) {
             bytes.truncate(lengthBytes);
             syncedBytes = Math.min(syncedBytes, lengthBytes);
+            lostTo = Math.min(lostTo, lengthBytes);
         }
 
         @Override

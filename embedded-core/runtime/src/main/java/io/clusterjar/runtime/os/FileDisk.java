@@ -182,6 +182,20 @@ public final class FileDisk implements Disk {
         return open(name, false);
     }
 
+    @Override
+    public void writeAgain(String name, long fromBytes) {
+        byte[] buffer = new byte[MAX_IO_BYTES];
+        try (RandomAccessFile file = new RandomAccessFile(resolve(name).toFile(), "rw")) {
+            file.seek(fromBytes);
+            for (int count; (count = file.read(buffer)) > 0; ) {
+                file.seek(file.getFilePointer() - count);
+                file.write(buffer, 0, count);
+            }
+        } catch (IOException e) {
+            throw failed("writing", name, e);
+        }
+    }
+
     private Appender open(String name, boolean empty) {
         Path target = resolve(name);
         try {
@@ -357,6 +371,11 @@ public final class FileDisk implements Disk {
     @Override
     public Volume volume() {
         return volumeOf(directory);
+    }
+
+    @Override
+    public Volume volume(String subdirectory) {
+        return volumeOf(directory.resolve(subdirectory));
     }
 
     /** Returns the space on the file system of an existing file or directory. */

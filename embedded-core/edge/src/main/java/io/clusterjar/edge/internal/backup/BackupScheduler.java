@@ -5,7 +5,11 @@ import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
+import io.clusterjar.engine.persistence.rdb.BackupSpace;
+import io.clusterjar.engine.port.disk.DiskBudget;
+import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -13,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,9 @@ public final class BackupScheduler implements AutoCloseable {
     /** The longest wait for a backup that is blocked, as on a network file system that does not answer. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
+    /** The interval at which the backups check whether the data needs their space. */
+    private static final Duration SPACE_POLL = Duration.ofSeconds(1);
+
     private final Machine machine;
     private final BackupSchedule schedule;
     private final Consumer<Path> writer;
@@ -43,6 +51,7 @@ public final class BackupScheduler implements AutoCloseable {
     private volatile boolean closed;
     private volatile long dueNs = System.nanoTime();
     private volatile @Nullable String failure;
+    private long retryNs = System.nanoTime();
     /** Is 0 without a backup, and NaN until the directory has been read. */
     private volatile double lastSuccessSeconds = Double.NaN;
 
@@ -107,16 +116,18 @@ public final class BackupScheduler implements AutoCloseable {
         while (!closed) {
             try {
                 if (files == null) {
+                    waitUntil(retryNs);
                     files = resume();
                 }
-                waitUntil(dueNs);
+                awaitDue(files);
                 backUp(files);
                 retry = FIRST_RETRY;
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 thread.onHandled(e);
                 report("the scheduled backup failed: ", e);
                 retry = min(retry, schedule.interval());
-                waitUntil(System.nanoTime() + retry.toNanos());
+                retryNs = System.nanoTime() + retry.toNanos();
+                waitUntil(System.nanoTime() + min(retry, SPACE_POLL).toNanos());
                 retry = retry.multipliedBy(2);
             }
         }
@@ -124,7 +135,7 @@ public final class BackupScheduler implements AutoCloseable {
 
     /** Continues the interval of the last run. */
     private BackupFiles resume() throws IOException, InterruptedException {
-        BackupFiles files = new BackupFiles(machine.settings().directory(), schedule.directory());
+        BackupFiles files = new BackupFiles(machine.settings().directory(), schedule.directory(), this::warn);
         Instant last = files.lastTime();
         lastSuccessSeconds = last == null ? 0 : (double) last.getEpochSecond();
         dueNs = System.nanoTime() + schedule.delayAfter(last, Instant.now()).toNanos();
@@ -136,7 +147,41 @@ public final class BackupScheduler implements AutoCloseable {
         return files;
     }
 
+    private void awaitDue(BackupFiles files) throws IOException, InterruptedException {
+        long endNs = dueNs - retryNs > 0 ? dueNs : retryNs;
+        DiskBudget budget = machine.settings().diskBudget();
+        while (endNs - System.nanoTime() > 0) {
+            giveWay(files, volume -> budget.levelOf(volume) != DiskBudget.Level.ENOUGH);
+            waitUntil(System.nanoTime() + Math.min(SPACE_POLL.toNanos(), endNs - System.nanoTime()));
+        }
+    }
+
+    /** Deletes the oldest backups on the data's volume while it lacks space. */
+    private void giveWay(BackupFiles files, Predicate<Volume> lacksSpace) throws IOException {
+        Path deleted;
+        while (lacksSpace.test(FileDisk.volumeOf(machine.settings().directory()))
+                && files.isBesideData()
+                && (deleted = files.deleteOldest()) != null) {
+            warn("deleted " + deleted + " early, because the disk has no room for " + schedule.keep() + " backups");
+        }
+    }
+
+    private void warn(String text) {
+        machine.monitor().warn(EdgeEvent.Type.BACKUP, null, text);
+    }
+
     private void backUp(BackupFiles files) throws IOException {
+        long lastBytes = files.lastBytes();
+        boolean hasFailed = failure != null; // the data may have grown
+        giveWay(
+                files,
+                volume -> volume.missingBytes(BackupSpace.bytesFor(
+                                hasFailed
+                                        ? Math.max(
+                                                lastBytes,
+                                                machine.settings().diskBudget().claimedBytes(volume))
+                                        : lastBytes))
+                        > 0);
         long startNs = System.nanoTime();
         Instant time = Instant.now();
         Path file = files.add(time, writer);
@@ -164,7 +209,7 @@ public final class BackupScheduler implements AutoCloseable {
                             ? schedule.directory() + ": " + ConfigFiles.reason(io)
                             : cause instanceof Error ? cause.toString() : cause.getMessage());
             failure = text;
-            machine.monitor().warn(EdgeEvent.Type.BACKUP, null, text);
+            warn(text);
         }
     }
 

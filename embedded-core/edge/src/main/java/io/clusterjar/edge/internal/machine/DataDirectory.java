@@ -96,19 +96,18 @@ public final class DataDirectory {
         }
     }
 
-    /** Prepares the directory of a standalone node. */
-    static void prepare(MachineSettings settings, NodeSettings.Resolved resolved) {
+    /** Prepares the directory of a standalone node. Returns true if it has made an AOF from the RDB file. */
+    static boolean prepare(MachineSettings settings, NodeSettings.Resolved resolved) {
         RedisFiles.requireNone(settings, resolved);
         ServerConfig config = resolved.config();
         Path directory = settings.directory().resolve(NODE);
         if (!Files.isDirectory(directory)) {
-            return;
+            return false;
         }
+        boolean adopted;
         try (Disk disk = new FileDisk(directory, FileAccess.OWNER_ONLY, null)) {
             List<String> files = disk.list(config.aofPrefix());
-            if (!hasAof(files, config)) {
-                adoptSnapshot(disk, files, settings, config);
-            }
+            adopted = !hasAof(files, config) && adoptSnapshot(disk, files, settings, config);
             if (files.contains(SyncRecord.FILE)
                     && config.text(ConfigKey.REPLICAOF).isEmpty()) {
                 warn(settings, "was a replica, but starts as a master, because no server to replicate is set");
@@ -117,6 +116,26 @@ public final class DataDirectory {
             throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
         }
         setSavedUsersAside(settings, config, directory);
+        return adopted;
+    }
+
+    /** Deletes the AOF that {@link #prepare} has made for a start that has failed, and returns the failure to report. */
+    static StartFailedException undoAdoption(
+            MachineSettings settings, ServerConfig config, StartFailedException failure) {
+        Path directory = settings.directory().resolve(NODE);
+        try (Disk disk = new FileDisk(directory, FileAccess.OWNER_ONLY, null)) {
+            String name = config.text(ConfigKey.APPENDFILENAME);
+            disk.list(config.aofPrefix()).stream()
+                    .filter(file -> file.equals(name) || file.startsWith(config.aofPrefix()))
+                    .forEach(disk::delete);
+        } catch (UncheckedIOException e) {
+            failure.addSuppressed(e);
+            return failure;
+        }
+        return new StartFailedException(
+                failure.getMessage() + ". That AOF was a copy of "
+                        + directory.resolve(config.text(ConfigKey.DBFILENAME)) + ", which the next start reads again",
+                failure);
     }
 
     /** Prepares the directory of a machine of a site. */
@@ -159,7 +178,7 @@ public final class DataDirectory {
     }
 
     /** Keeps the data of a directory without an AOF. With the AOF on, a node would ignore it and start empty. */
-    private static void adoptSnapshot(Disk disk, List<String> files, MachineSettings settings, ServerConfig config) {
+    private static boolean adoptSnapshot(Disk disk, List<String> files, MachineSettings settings, ServerConfig config) {
         String rdb = config.text(ConfigKey.DBFILENAME);
         if (files.contains(CHECKPOINT)) {
             if (!(settings.storage() instanceof ChronicleStorage)) {
@@ -173,7 +192,9 @@ public final class DataDirectory {
                 warn(settings, "the AOF is missing from " + disk.path() + ". Loading " + rdb + ", which may be older");
             }
             copy(disk, rdb, config.text(ConfigKey.APPENDFILENAME));
+            return true;
         }
+        return false;
     }
 
     /** Copies a file atomically. An RDB file is a valid AOF, which the node moves into its AOF directory. */

@@ -5,6 +5,8 @@ import io.clusterjar.DeploymentSpec;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.config.MachineLink;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class MachineLauncher {
     private MachineLauncher() {}
 
-    /** Starts one standalone node that sets damaged files aside, although it has no master to recover from. */
-    public static Machine startContinuingAfterDamage(MachineSettings settings) {
+    /** Starts the private node of an outbox. */
+    public static Machine startOutbox(MachineSettings settings) {
         return start(settings, null, config -> config.edge(new EdgeSettings.Machine(false, null, true)), _ -> {});
     }
 
@@ -52,8 +54,14 @@ public final class MachineLauncher {
         Handles.settings(builder).addCompletion(completed::set);
         DeploymentSpec spec = builder.spec();
         beforeStart.accept(production.config());
-        DataDirectory.prepare(settings, Objects.requireNonNull(completed.get()));
-        return CertificateRenewal.addTo(Machine.owning(settings, spec.start()));
+        boolean adopted = DataDirectory.prepare(settings, Objects.requireNonNull(completed.get()));
+        RedisDeployment started;
+        try {
+            started = spec.start();
+        } catch (StartFailedException e) {
+            throw adopted ? DataDirectory.undoAdoption(settings, production.config(), e) : e;
+        }
+        return CertificateRenewal.addTo(Machine.owning(settings, started));
     }
 
     /** Returns the configuration of a standalone node, without starting it. */
@@ -82,7 +90,7 @@ public final class MachineLauncher {
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
 
-        MachineLink link = new MachineLink();
+        MachineLink link = new MachineLink(settings.diskBudget());
         nodeSettings.addCompletion(resolved -> resolved.config().machineLink(link));
         for (Map.Entry<String, String> parameter : settings.parameters()) {
             applyParameter(builder, parameter.getKey(), parameter.getValue());

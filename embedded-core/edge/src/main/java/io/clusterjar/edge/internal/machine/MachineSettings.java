@@ -5,6 +5,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.engine.config.QueueLimits;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param upstream the master of this machine's node, or null
  * @param outboxLimits null if the machine has no outbox
  * @param confirmReplies null if the option is not set
+ * @param diskBudget shared with the outbox and the backups
  */
 public record MachineSettings(
         String name,
@@ -38,7 +40,8 @@ public record MachineSettings(
         @Nullable UpstreamSettings upstream,
         @Nullable QueueLimits outboxLimits,
         @Nullable Boolean confirmReplies,
-        List<Consumer<EdgeEvent>> listeners) {
+        List<Consumer<EdgeEvent>> listeners,
+        DiskBudget diskBudget) {
 
     public MachineSettings {
         modules = List.copyOf(modules);

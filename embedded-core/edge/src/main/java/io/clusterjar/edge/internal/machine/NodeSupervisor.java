@@ -3,8 +3,11 @@ package io.clusterjar.edge.internal.machine;
 import io.clusterjar.NodeState;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
+import io.clusterjar.engine.port.disk.DiskBudget;
+import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.DeploymentListener;
+import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts the nodes of a machine that have stopped, as a service manager restarts a server. A node restarts only once
- * its disk accepts writes, and loads its AOF. The supervisor's thread sleeps while all nodes run.
+ * its disk accepts writes or is merely full, and loads its AOF. The supervisor's thread sleeps while all nodes run.
  */
 final class NodeSupervisor implements DeploymentListener, AutoCloseable {
     private static final String PROBE_FILE = "disk-probe.tmp";
-    private static final int PROBE_BYTES = 256 * 1024;
+    private static final int PROBE_BYTES = 4096;
 
     private final Machine machine;
     private final List<Supervised> nodes = new ArrayList<>();
@@ -151,8 +154,12 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         }
     }
 
-    /** Writes a file, because a node would start on a full disk and stop again at the first write. */
+    /** Writes a file, because a node would stop again on a failing disk. On a full one, only a running node frees space. */
     private static void probeDisk(Path directory) throws IOException {
+        Volume volume = FileDisk.volumeOf(directory);
+        if (DiskBudget.Level.of(volume.freeBytes(), volume) == DiskBudget.Level.EXHAUSTED) {
+            return;
+        }
         byte[] bytes = new byte[PROBE_BYTES];
         ThreadLocalRandom.current().nextBytes(bytes); // a file system may compress zeros
         Path probe = directory.resolve(PROBE_FILE);

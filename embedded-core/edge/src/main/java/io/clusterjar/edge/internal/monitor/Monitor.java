@@ -210,6 +210,18 @@ public final class Monitor implements AutoCloseable {
         return live ? noMemoryReport : noMemoryNotLiveReport;
     }
 
+    /** Describes the hung or failed disk operations that keep the nodes from storing writes. */
+    public List<String> diskOutages() {
+        NodeWatcher nodes = watcher;
+        return (nodes == null ? List.<Problem>of() : nodes.problems())
+                .stream()
+                        .filter(problem -> problem.impact() != Impact.DEGRADED)
+                        .filter(problem ->
+                                problem.code() == ReasonCode.DISK_FAILING || problem.code() == ReasonCode.BLOCKED)
+                        .map(Problem::text)
+                        .toList();
+    }
+
     /** Returns the latest sample of each node. */
     public List<MachineStatus.Node> nodes() {
         NodeWatcher nodes = watcher;

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.engine.node.NodeVitals;
 import io.clusterjar.engine.node.WriteObstacles;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.site.backup.ReservedKeys;
 import io.clusterjar.engine.site.backup.RestoreNote;
 import io.clusterjar.internal.deployment.OperationalState;
@@ -54,6 +55,16 @@ final class ObstacleProblems {
                     ReasonCode.DISK_FAILING,
                     "an fsync of the AOF has been running for more than " + STALL_MS / 1000 + "s"));
         }
+        if (obstacles.disk() != DiskBudget.Level.ENOUGH) {
+            problems.add(problem(
+                    master && obstacles.isDiskFull(), ReasonCode.DISK_FULL, describe(obstacles.disk(), master)));
+        }
+        if (obstacles.replicasFull()) {
+            problems.add(problem(
+                    master,
+                    ReasonCode.DISK_FULL,
+                    "refuses writes that add data, because the disks of too many replicas are nearly full"));
+        }
         RestoreNote restore = obstacles.unfinishedRestore();
         if (restore != null) {
             problems.add(problem(
@@ -77,6 +88,18 @@ final class ObstacleProblems {
                     problem(false, ReasonCode.KEYS_EVICTED, "has evicted keys, which can include confirmed writes"));
         }
         return problems;
+    }
+
+    private static String describe(DiskBudget.Level level, boolean master) {
+        return "the disk is nearly full, apart from the space for a rewrite of the AOF. "
+                + switch (level) {
+                    case ENOUGH, LOW -> "New events and data will soon be refused";
+                    case NO_EVENTS -> "New events are refused";
+                    case NO_GROWTH, EXHAUSTED ->
+                        master
+                                ? "New events, and writes that add data, are refused"
+                                : "The replica cannot take more data";
+                };
     }
 
     private static Problem problem(boolean isOutage, ReasonCode code, String text) {

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveredFiles implements AutoCloseable {
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
-    private static final long MIN_FREE_BYTES = 16 << 20;
 
     record Entry(long unixMs, DeliveredBatch batch) {}
 
@@ -97,10 +96,8 @@ final class DeliveredFiles implements AutoCloseable {
         run(files -> files.delete(name));
     }
 
-    /** Returns true if less than {@link #MIN_FREE_BYTES} and less than a tenth of the volume is free. */
-    boolean isShortOfSpace() {
-        Volume volume = disk == null ? Volume.UNKNOWN : disk.volume();
-        return volume.missingBytes(0) > 0 && volume.freeBytes() < MIN_FREE_BYTES;
+    Volume volume() {
+        return disk == null ? Volume.UNKNOWN : disk.volume();
     }
 
     private byte[] encode(List<Entry> entries) {

@@ -3,6 +3,8 @@ package io.clusterjar.edge.internal.outbox;
 import io.clusterjar.edge.internal.outbox.DeliveredFiles.Entry;
 import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.DiskBudget;
+import io.clusterjar.engine.port.disk.Volume;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ public final class DeliveredLog implements AutoCloseable {
     /** A segment holds at most this fraction of the limit. */
     private static final int SEGMENTS = 64;
 
-    /** Deleting this little would not help a full disk. */
+    /** This much stays until the disk is nearly full. */
     private static final long MIN_KEPT_BYTES = 1 << 20;
 
     private static final long MAX_SEGMENT_BYTES = 256 * 1024;
@@ -67,6 +69,7 @@ public final class DeliveredLog implements AutoCloseable {
 
     private final DeliveredFiles files;
     private final QueueLimits limits;
+    private final DiskBudget budget;
     private final LongSupplier clockMs;
     private final LongSupplier unixMs;
     private final Deque<Segment> segments = new ArrayDeque<>();
@@ -90,11 +93,13 @@ public final class DeliveredLog implements AutoCloseable {
             Supplier<Disk> directory,
             String stream,
             QueueLimits limits,
+            DiskBudget budget,
             LongSupplier clockMs,
             LongSupplier unixMs,
             Consumer<String> warnings) {
         files = new DeliveredFiles(directory, stream, warnings);
         this.limits = limits;
+        this.budget = budget;
         this.clockMs = clockMs;
         this.unixMs = unixMs;
         lastAddMs = clockMs.getAsLong();
@@ -233,9 +238,13 @@ public final class DeliveredLog implements AutoCloseable {
     /** Deletes the oldest events until the rest fits into the limit beside the undelivered ones, and onto the disk. */
     void makeRoom(long queuedEvents, long queuedBytes) {
         load();
-        deleteWhile(() -> events > limits.events() - queuedEvents
-                || bytes > limits.bytes() - queuedBytes
-                || (bytes > MIN_KEPT_BYTES && files.isShortOfSpace()));
+        deleteWhile(() ->
+                events > limits.events() - queuedEvents || bytes > limits.bytes() - queuedBytes || isShortOfSpace());
+    }
+
+    private boolean isShortOfSpace() {
+        Volume volume = files.volume();
+        return bytes > MIN_KEPT_BYTES ? !budget.isAmple(volume) : budget.levelOf(volume) != DiskBudget.Level.ENOUGH;
     }
 
     /** Deletes the events that are {@link #KEEP_MS} old, and forgets the senders without a batch in {@code senderMs}. */

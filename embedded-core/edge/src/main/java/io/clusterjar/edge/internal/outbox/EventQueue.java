@@ -1,13 +1,19 @@
 package io.clusterjar.edge.internal.outbox;
 
+import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.edge.OutboxFullException;
+import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.util.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,7 +39,6 @@ final class EventQueue implements AutoCloseable {
     private static final String STATE = "outbox:state";
     private static final String SENDERS = "outbox:senders";
     private static final String CENTRAL_NODES = "central-nodes";
-    private static final int PAGE_EVENTS = 50;
 
     /** XDEL comes first, because a script that has written may go on writing when memory is short. */
     private static final String REMOVE = """
@@ -42,7 +47,19 @@ final class EventQueue implements AutoCloseable {
             redis.call('LTRIM', KEYS[3], ARGV[3], -1)
             """;
 
-    private final OutboxStorage source;
+    /** The node that stores the queue. */
+    interface Storage {
+        /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
+        ClusterNode node();
+
+        /** Returns how often the node has started after damage. It does not block. */
+        int losses();
+
+        /** Returns the number of undelivered events that the last damage has cost, given those that precede it. */
+        long countDamaged(long intactEvents);
+    }
+
+    private final Storage source;
     private final OutboxSettings settings;
     /** Fair, so that busy writers do not starve the forwarder. */
     private final ReentrantLock lock = new ReentrantLock(true);
@@ -67,7 +84,7 @@ final class EventQueue implements AutoCloseable {
 
     private volatile long size;
 
-    EventQueue(OutboxStorage source, OutboxSettings settings) {
+    EventQueue(Storage source, OutboxSettings settings) {
         this.source = source;
         this.settings = settings;
     }
@@ -88,6 +105,10 @@ final class EventQueue implements AutoCloseable {
         locked(() -> nodes.isLearned()
                 && !text.equals(state(CENTRAL_NODES))
                 && client().execute("HSET", STATE, CENTRAL_NODES, text) != null);
+    }
+
+    private QueueStream stream() {
+        return new QueueStream(client());
     }
 
     private LocalClient client() {
@@ -120,7 +141,9 @@ final class EventQueue implements AutoCloseable {
         long bytes = 0;
         long later = 0;
         String lastId = "0-0";
-        for (List<Event> page = page(lastId, "+"); !page.isEmpty(); page = page(lastId, "+")) {
+        for (List<Event> page = stream().page(lastId, "+");
+                !page.isEmpty();
+                page = stream().page(lastId, "+")) {
             for (Event event : page) {
                 events++;
                 later += Event.compareIds(event.id(), deliveredId) > 0 ? 1 : 0;
@@ -132,20 +155,6 @@ final class EventQueue implements AutoCloseable {
         undelivered = later;
         lengthBytes = bytes;
         return lastId;
-    }
-
-    private List<Event> page(String afterId, String lastId) {
-        Object reply = client().executeBytes(
-                        words("XRANGE", EVENTS, "(" + afterId, lastId, "COUNT", Integer.toString(PAGE_EVENTS))
-                                .toArray(byte[][]::new));
-        List<Event> events = new ArrayList<>();
-        for (Object entry : (List<?>) Objects.requireNonNull(reply)) {
-            List<?> parts = (List<?>) entry;
-            List<byte[]> fields =
-                    ((List<?>) parts.get(1)).stream().map(byte[].class::cast).toList();
-            events.add(new Event(Bytes.text((byte[]) parts.get(0)), fields));
-        }
-        return events;
     }
 
     static List<byte[]> words(String... words) {
@@ -166,25 +175,65 @@ final class EventQueue implements AutoCloseable {
         return lengthBytes;
     }
 
-    /** Appends an event, and returns when it is on disk. */
+    /** Appends an event, and returns when it is on disk. Throws as {@link #addAll} reports. */
     void add(List<byte[]> fields) {
-        long eventBytes = Event.lengthBytes(fields);
-        List<byte[]> command = words("XADD", EVENTS, "*");
-        command.addAll(fields);
-        locked(() -> {
-            if (size >= settings.maxEvents() || eventBytes > settings.maxBytes() - lengthBytes) {
-                throw full("Its limit is " + settings.maxEvents() + " events and " + settings.maxBytes()
-                        + " bytes. Restore the link to " + settings.central() + ", or raise outboxLimit(..)");
+        RuntimeException failure = addAll(List.of(fields)).get(0);
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /**
+     * Appends events with one fsync, and returns the failures by the index of their event. An event with an {@link
+     * UncheckedIOException} may have been stored.
+     */
+    Map<Integer, RuntimeException> addAll(List<List<byte[]>> events) {
+        Map<Integer, RuntimeException> failures = new HashMap<>();
+        List<Integer> sent = new ArrayList<>();
+        try {
+            locked(() -> store(events, sent, failures));
+        } catch (ClusterjarException e) {
+            RuntimeException unknown =
+                    new UncheckedIOException(e.getMessage() + ". The event may still be delivered", new IOException(e));
+            for (int i = 0; i < events.size(); i++) {
+                failures.putIfAbsent(i, sent.contains(i) ? unknown : e);
             }
-            try {
-                client().executeBytes(command.toArray(byte[][]::new));
-            } catch (RedisErrorException e) {
-                throw e.code().equals("OOM") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
+        }
+        return failures;
+    }
+
+    private long store(List<List<byte[]>> events, List<Integer> sent, Map<Integer, RuntimeException> failures) {
+        List<Integer> accepted = new ArrayList<>();
+        long acceptedBytes = 0;
+        for (int i = 0; i < events.size(); i++) {
+            long eventBytes = Event.lengthBytes(events.get(i));
+            if (size + accepted.size() >= settings.maxEvents()
+                    || eventBytes > settings.maxBytes() - lengthBytes - acceptedBytes) {
+                failures.put(
+                        i,
+                        full("Its limit is " + settings.maxEvents() + " events and " + settings.maxBytes()
+                                + " bytes. Restore the link to " + settings.central() + ", or raise outboxLimit(..)"));
+            } else {
+                accepted.add(i);
+                acceptedBytes += eventBytes;
             }
-            setLengthBytes(lengthBytes + eventBytes);
-            undelivered++;
-            return setSize(size + 1);
-        });
+        }
+        if (accepted.isEmpty()) {
+            return size;
+        }
+        try {
+            stream().append(accepted.stream().map(events::get).toList(), () -> sent.addAll(accepted));
+        } catch (RedisErrorException e) {
+            sent.clear();
+            String error = String.valueOf(e.getMessage());
+            if (error.contains(EventKeys.FULL)) {
+                throw full(EventKeys.DISK_FULL);
+            }
+            throw error.contains("OOM ") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
+        }
+        setLengthBytes(lengthBytes + acceptedBytes);
+        undelivered += accepted.size();
+        return setSize(size + accepted.size());
     }
 
     private void setLengthBytes(long bytes) {
@@ -204,15 +253,15 @@ final class EventQueue implements AutoCloseable {
     /** Returns the oldest events, or none. Until they are removed, each call returns at least the same events. */
     Optional<Batch> nextBatch() {
         return locked(() -> {
-            if (setSize(length()) == 0) {
+            if (setSize(stream().length()) == 0) {
                 return Optional.empty();
             }
             String ended = (String) client().execute("LINDEX", SENDERS, "0");
-            List<Event> events = oldest(ended == null ? "+" : lastIdOf(ended));
+            List<Event> events = stream().oldest(ended == null ? "+" : lastIdOf(ended));
             while (ended != null && events.isEmpty()) { // a client of the node has deleted the events
                 client().execute("LPOP", SENDERS);
                 ended = (String) client().execute("LINDEX", SENDERS, "0");
-                events = oldest(ended == null ? "+" : lastIdOf(ended));
+                events = stream().oldest(ended == null ? "+" : lastIdOf(ended));
             }
             String owner = ended == null ? sender : ended.substring(ended.indexOf(' ') + 1);
             return events.isEmpty()
@@ -222,31 +271,8 @@ final class EventQueue implements AutoCloseable {
         });
     }
 
-    private long length() {
-        return (Long) Objects.requireNonNull(client().execute("XLEN", EVENTS));
-    }
-
     private String state(String field) {
         return Objects.toString(client().execute("HGET", STATE, field), "");
-    }
-
-    private List<Event> oldest(String lastId) {
-        List<Event> events = new ArrayList<>();
-        long bytes = 0;
-        List<Event> page = page("0-0", lastId);
-        while (true) {
-            for (Event event : page) {
-                events.add(event);
-                bytes += event.lengthBytes();
-                if (events.size() == Batch.MAX_EVENTS || bytes >= Batch.MAX_BYTES) {
-                    return events;
-                }
-            }
-            if (page.size() < PAGE_EVENTS) {
-                return events;
-            }
-            page = page(page.get(PAGE_EVENTS - 1).id(), lastId);
-        }
     }
 
     /** Deletes the first {@code count} events of a batch, and records the central cursor of its sender. */
@@ -272,7 +298,7 @@ final class EventQueue implements AutoCloseable {
             }
             removed += count;
             removal.signalAll();
-            return setSize(length());
+            return setSize(stream().length());
         });
     }
 
@@ -348,7 +374,7 @@ final class EventQueue implements AutoCloseable {
         }
     }
 
-    /** Reconnects and reads what the disk holds. The node stops when its disk is full, and its supervisor restarts it. */
+    /** Reconnects and reads what the disk holds. The node stops after a disk error, and its supervisor restarts it. */
     private void recover() {
         disconnect();
         connection = source.node().client();

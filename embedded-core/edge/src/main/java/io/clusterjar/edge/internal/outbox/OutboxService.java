@@ -12,6 +12,7 @@ import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.config.QueueLimits;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
@@ -40,6 +41,7 @@ public final class OutboxService implements AutoCloseable {
     private final OutboxStorage storage;
     private final Monitor monitor;
     private final EventQueue queue;
+    private final GroupWriter writer;
     private final CentralNodes centralNodes;
     private final List<KeyQueue> keyQueues;
     private final List<DeliveredLog> logs;
@@ -63,12 +65,14 @@ public final class OutboxService implements AutoCloseable {
         Path directory = OutboxStorage.settingsOf(machine.settings()).directory();
         NameResolver names = machine.names();
         queue = new EventQueue(storage, settings);
+        writer = new GroupWriter(queue, monitor);
+        DiskBudget budget = machine.settings().diskBudget();
         centralNodes = new CentralNodes(settings);
         keyQueues = machine.nodes().stream().map(KeyQueue::new).toList();
         CentralStream first = new CentralStream(settings, centralNodes, names);
         CentralStream second = new CentralStream(settings, centralNodes, names);
-        DeliveredLog ownLog = newLog(directory.resolve("delivered"), settings);
-        DeliveredLog keyLog = newLog(directory.resolve("delivered-with-writes"), settings);
+        DeliveredLog ownLog = newLog(directory.resolve("delivered"), settings, budget);
+        DeliveredLog keyLog = newLog(directory.resolve("delivered-with-writes"), settings, budget);
         logs = List.of(ownLog, keyLog);
         QueueDelivery own =
                 new QueueDelivery(queue, ownLog, first, POLL_MS, OutboxService::clockMs, this::warnOfAnomaly, () -> {
@@ -88,11 +92,12 @@ public final class OutboxService implements AutoCloseable {
         monitor.addGauge("outbox.lost", "events", "Events that this machine or the central server lost", this::lost);
     }
 
-    private DeliveredLog newLog(Path directory, OutboxSettings settings) {
+    private DeliveredLog newLog(Path directory, OutboxSettings settings, DiskBudget budget) {
         return new DeliveredLog(
                 () -> new FileDisk(directory, FileAccess.OWNER_ONLY, null),
                 settings.stream(),
                 new QueueLimits(settings.maxEvents(), settings.maxBytes()),
+                budget,
                 OutboxService::clockMs,
                 System::currentTimeMillis,
                 this::warnOfAnomaly);
@@ -138,24 +143,19 @@ public final class OutboxService implements AutoCloseable {
         }
     }
 
-    /** Queues an event, given as names and values in turn. */
+    /** Queues an event, given as names and values in turn. After an {@link UncheckedIOException}, it may be stored. */
     public void add(List<byte[]> fields) {
         check(fields);
-        boolean interrupted = Thread.interrupted(); // it would abandon the reply to a write that succeeds
+
         try {
-            queue.add(fields);
+            writer.add(fields);
             clearFull();
         } catch (OutboxFullException e) {
             reportFull(e);
             throw e;
-        } catch (LinkageError e) {
-            monitor.liveness().checkLinkage("the outbox", e);
-            throw e;
+
         } finally {
             forwarder.wake(); // after a failure, it reports the state of the storage
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 
@@ -231,6 +231,7 @@ public final class OutboxService implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
+        writer.close();
         forwarder.close();
         keyForwarder.close();
         try {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * use. After damage it starts with the events before it, and the health has a reason for as long as the damaged files
  * exist. Thread-safe.
  */
-final class OutboxStorage implements AutoCloseable {
+final class OutboxStorage implements EventQueue.Storage, AutoCloseable {
     static final String NODE = "node-1";
 
     private static final String DIRECTORY = "outbox";
@@ -69,11 +69,12 @@ final class OutboxStorage implements AutoCloseable {
                 null,
                 null,
                 false,
-                List.of());
+                List.of(),
+                owner.diskBudget());
     }
 
-    /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
-    synchronized ClusterNode node() {
+    @Override
+    public synchronized ClusterNode node() {
         Machine running = machine;
         return (running != null ? running : start()).nodeHandles().getFirst();
     }
@@ -84,7 +85,7 @@ final class OutboxStorage implements AutoCloseable {
         }
         Machine started;
         try {
-            started = MachineLauncher.startContinuingAfterDamage(settings);
+            started = MachineLauncher.startOutbox(settings);
         } catch (StartFailedException e) {
             monitor.outboxCount().setUnreadable(true);
             failure = e;
@@ -94,6 +95,12 @@ final class OutboxStorage implements AutoCloseable {
         machine = started;
         monitor.outboxCount().setUnreadable(false);
         monitor.liveness().include(started.monitor().liveness());
+        monitor.addReasons(
+                Impact.NOT_READY,
+                ReasonCode.DISK_FAILING,
+                () -> started.monitor().diskOutages().stream()
+                        .map(text -> DIRECTORY + " " + text)
+                        .toList());
         if (hasDamagedFiles()) {
             reportDamage();
         }
@@ -105,13 +112,13 @@ final class OutboxStorage implements AutoCloseable {
         return started;
     }
 
-    /** Returns how often the node has started after damage. It does not block. */
-    int losses() {
+    @Override
+    public int losses() {
         return losses.get();
     }
 
-    /** Returns the number of undelivered events that the last damage has cost, given those that precede it. */
-    long countDamaged(long intactEvents) {
+    @Override
+    public long countDamaged(long intactEvents) {
         try {
             return DamagedEvents.count(nodeDirectory, intactEvents);
         } catch (UncheckedIOException e) { // the intact events must still be delivered

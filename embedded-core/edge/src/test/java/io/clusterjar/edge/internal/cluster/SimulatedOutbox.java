@@ -41,6 +41,7 @@ final class SimulatedOutbox implements AutoCloseable {
 
     final List<String> warnings = new ArrayList<>();
     boolean stalls = true;
+    boolean offline;
     /** The events that the nodes have reported as lost. */
     long reportedLost;
 
@@ -96,7 +97,7 @@ final class SimulatedOutbox implements AutoCloseable {
         batchesInFlight += batches;
         site.run(site.random.nextInt(site.random.nextInt(60) == 0 && stalls ? 150_000 : 200));
         batchesInFlight -= batches;
-        if (site.random.nextInt(10) == 0) {
+        if (offline || site.random.nextInt(10) == 0) {
             throw new IOException("lost request");
         }
         Reply reply = call(command.toArray(byte[][]::new));

@@ -11,6 +11,7 @@ import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.engine.config.EdgeSettings;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.node.WriteObstacles;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.site.backup.RestoreNote;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.time.Duration;
@@ -169,6 +170,8 @@ class WriteObstaclesTest {
                 RestoreNote.parse(new byte[0]),
                 false,
                 List.of(),
+                false,
+                DiskBudget.Level.ENOUGH,
                 false);
         assertThat(ObstacleProblems.of(all, true, false))
                 .hasSize(5)
@@ -187,6 +190,8 @@ class WriteObstaclesTest {
                 null,
                 false,
                 List.of(),
+                false,
+                DiskBudget.Level.ENOUGH,
                 false);
         assertThat(ObstacleProblems.of(reads, false, false))
                 .containsExactly(new Problem(Impact.NOT_READY, ReasonCode.BLOCKED, "all commands are paused by x"));
@@ -199,7 +204,8 @@ class WriteObstaclesTest {
     void shouldKnowEveryCheckThatCanRejectAWrite() {
         String dependOnTheClient =
                 "CONNECTION PROTECTED_COMMANDS AUTHENTICATION TRANSACTION PERMISSIONS SUBSCRIPTION REPLICA_LINK";
-        String inHealth = "SLOTS SITE RESTORE MEMORY DISK AOF REPLICAS ROLE STALENESS LOADING BUSY PAUSE CONFIRMATION";
+        String inHealth =
+                "SLOTS SITE RESTORE MEMORY DISK AOF SPACE REPLICAS ROLE STALENESS LOADING BUSY PAUSE CONFIRMATION";
 
         assertThat(CommandCheck.Stage.values())
                 .as("a new check needs a reason in the health of an edge machine")

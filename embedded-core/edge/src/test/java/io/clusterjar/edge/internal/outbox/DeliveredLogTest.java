@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,9 +25,8 @@ class DeliveredLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"16, 8, 8", "15, 8, 4", "0, 3, 3"})
-    void shouldDeleteForTheDiskOnlyWhenItIsNearlyFullAndThatFreesSpace(long freeMib, int added, int kept)
-            throws IOException {
+    @CsvSource({"256, 8, 8", "255, 8, 4", "64, 3, 3", "63, 3, 0"})
+    void shouldGiveWayAsTheDiskFills(long freeMib, int added, int kept) throws IOException {
         try (DeliveredLog log = MemoryLogs.on(diskWith(new Volume(freeMib * MIB, 4096 * MIB)), () -> 0)) {
             for (int n = 1; n <= added; n++) {
                 Event event = new Event(n + "-0", List.of(new byte[0], new byte[EVENT_BYTES]));
@@ -37,7 +37,10 @@ class DeliveredLogTest {
 
             List<Long> counts = new ArrayList<>();
             log.read(batch -> counts.add(batch.end().count()));
-            assertThat(counts).hasSize(kept).endsWith((long) added);
+            assertThat(counts)
+                    .isEqualTo(LongStream.rangeClosed(added - kept + 1, added)
+                            .boxed()
+                            .toList());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.runtime.disk.MemoryDisk;
 import java.util.function.LongSupplier;
 
@@ -18,8 +19,15 @@ public final class MemoryLogs {
     }
 
     public static DeliveredLog on(Disk disk, LongSupplier clockMs) {
-        return new DeliveredLog(() -> disk, "events", new QueueLimits(1_000_000, 64 << 20), clockMs, clockMs, text -> {
-            throw new AssertionError(text);
-        });
+        return new DeliveredLog(
+                () -> disk,
+                "events",
+                new QueueLimits(1_000_000, 64 << 20),
+                new DiskBudget(),
+                clockMs,
+                clockMs,
+                text -> {
+                    throw new AssertionError(text);
+                });
     }
 }

@@ -10,6 +10,7 @@ import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.snapshot.IncrementalFsyncSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.TemporarySpace;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -27,6 +28,7 @@ final class AofBaseWriter {
     private final boolean asRdb;
     private final long startMs;
     private Disk.@Nullable Appender file;
+    private TemporarySpace space = TemporarySpace.UNLIMITED;
 
     AofBaseWriter(NodeEnvironment env, Dataset dataset, SnapshotWriter snapshotWriter, AofFiles files) {
         this.env = env;
@@ -68,13 +70,18 @@ final class AofBaseWriter {
      * Writes and fsyncs the file in the background. {@code whenDone} receives null or the failure, possibly before this
      * method returns.
      */
-    void write(Consumer<@Nullable Throwable> whenDone) {
+    void write(TemporarySpace permitted, Consumer<@Nullable Throwable> whenDone) {
+        space = permitted;
         try {
             Disk.Appender created = files.createBase();
             file = created;
             IncrementalFsyncSink to = new IncrementalFsyncSink(
                     snapshotWriter, created, env.config().flag(ConfigKey.AOF_REWRITE_INCREMENTAL_FSYNC));
-            write(to, failure -> {
+            RdbSink limited = (bytes, offset, length) -> {
+                space.take(length);
+                to.write(bytes, offset, length);
+            };
+            write(limited, failure -> {
                 if (failure == null) {
                     to.syncAsync(whenDone);
                 } else {
@@ -102,7 +109,7 @@ final class AofBaseWriter {
         }
     }
 
-    private void write(IncrementalFsyncSink to, SnapshotWriter.Callback whenWritten) {
+    private void write(RdbSink to, SnapshotWriter.Callback whenWritten) {
         if (asRdb) {
             snapshotWriter.start(SnapshotWriter.Task.AOF_REWRITE, info(), to, whenWritten);
         } else {
@@ -156,5 +163,10 @@ final class AofBaseWriter {
             written.close();
             files.removeTemporary();
         }
+        releaseSpace();
+    }
+
+    void releaseSpace() {
+        space.release();
     }
 }

@@ -6,6 +6,10 @@ import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a multi-part AOF in {@code appenddirname}. Every change to the file set is one atomic replacement of the
@@ -16,6 +20,7 @@ public final class AofFiles {
     private final ServerConfig config;
     private final AofFormat format;
     private AofManifest manifest = AofManifest.EMPTY;
+    private AofManifest.@Nullable Part openPart;
 
     /** Creates an instance that only reads the manifest. */
     public AofFiles(Disk disk, ServerConfig config) {
@@ -95,8 +100,12 @@ public final class AofFiles {
     }
 
     private void save(AofManifest next) {
-        disk.replace(manifestName(), format.hasChecksums() ? next.textWithChecksum() : next.text());
+        disk.replace(manifestName(), textOf(next));
         manifest = next;
+    }
+
+    private byte[] textOf(AofManifest next) {
+        return format.hasChecksums() ? next.textWithChecksum() : next.text();
     }
 
     /** Returns true if a file begins with an RDB, whatever its name is. */
@@ -137,15 +146,28 @@ public final class AofFiles {
         if (manifest.increments().isEmpty() || manifest.newestIncrement().checksums() != format.hasChecksums()) {
             return createIncrement(format.firstBytes(true));
         }
-        return disk.append(fileOf(manifest.newestIncrement()));
+        return openNewest();
+    }
+
+    /** Opens the newest incremental file for appending, whatever its format is. */
+    Disk.Appender openNewest() {
+        openPart = manifest.newestIncrement();
+        return disk.append(fileOf(openPart));
+    }
+
+    /** Returns the incremental file that was opened or created last. */
+    AofManifest.Part openPart() {
+        return Objects.requireNonNull(openPart);
     }
 
     /** Creates an incremental file and adds it to the manifest. */
     Disk.Appender createIncrement(byte[] first) {
+        AofManifest.Part before = openPart;
         Disk.Appender file = createUnlistedIncrement(first);
         try {
             save(withIncrement());
         } catch (UncheckedIOException e) {
+            openPart = before;
             file.close();
             throw e;
         }
@@ -164,6 +186,7 @@ public final class AofFiles {
                 throw e;
             }
         }
+        openPart = withIncrement().newestIncrement();
         return file;
     }
 
@@ -177,7 +200,20 @@ public final class AofFiles {
     }
 
     Disk.Appender createBase() {
+        removeUnlistedBase();
         return disk.create(tempBaseName());
+    }
+
+    /** Frees the space of a base that has its name, but that a failure or a crash has kept out of the manifest. */
+    void removeUnlistedBase() {
+        AofManifest.Part next =
+                Objects.requireNonNull(manifest.withBase(baseName(), config.flag(ConfigKey.AOF_USE_RDB_PREAMBLE), 0)
+                        .base());
+        if (format.hasChecksums()
+                && lengthBytes(next) >= 0
+                && Arrays.equals(disk.read(manifestName()), textOf(manifest))) {
+            disk.deleteTemporary(fileOf(next));
+        }
     }
 
     /** Deletes the temporary base of a failed or interrupted rewrite. */
@@ -192,15 +228,54 @@ public final class AofFiles {
      * @param increments the number of incremental files to keep: 1, or 0 if the AOF is off
      */
     void installBase(boolean asRdb, boolean unlisted, int increments) {
-        AofManifest from = unlisted ? withIncrement() : manifest;
-        AofManifest next = from.withBase(baseName(), asRdb, increments);
-        AofManifest.Part base = next.base();
-        if (base == null) {
-            throw new IllegalStateException("the AOF has no base file");
-        }
-        disk.rename(tempBaseName(), fileOf(base));
+        AofManifest next = withBase(asRdb, unlisted, increments);
+        disk.rename(tempBaseName(), fileOf(Objects.requireNonNull(next.base())));
         save(next);
     }
+
+    private AofManifest withBase(boolean asRdb, boolean unlisted, int increments) {
+        return (unlisted ? withIncrement() : manifest).withBase(baseName(), asRdb, increments);
+    }
+
+    // ---- the same changes in the background
+
+    AofFileChange newChange() {
+        return new AofFileChange(disk, inDirectory("temp-next-" + baseName()));
+    }
+
+    /** Runs {@code change} and then {@link #createIncrement}, without opening the file. */
+    void createIncrement(AofFileChange change, byte[] first, Consumer<@Nullable Throwable> onDone) {
+        AofManifest next = withIncrement();
+        save(change.replace(fileOf(next.newestIncrement()), first), next, onDone);
+    }
+
+    /** Like {@link #installBase(boolean, boolean, int)}, for an AOF that is on. */
+    void installBase(AofFileChange change, boolean asRdb, boolean unlisted, Consumer<@Nullable Throwable> onDone) {
+        AofManifest next = withBase(asRdb, unlisted, 1);
+        save(change.rename(tempBaseName(), fileOf(Objects.requireNonNull(next.base()))), next, onDone);
+    }
+
+    void removeHistory(AofFileChange change, Consumer<@Nullable Throwable> onDone) {
+        if (config.flag(ConfigKey.AOF_DISABLE_AUTO_GC)) {
+            change.start(onDone);
+            return;
+        }
+        Runnable delete = () -> manifest.history().forEach(part -> disk.deleteAsync(fileOf(part)));
+        change.step(delete, next -> {
+            delete.run();
+            next.accept(null);
+        });
+        save(change, manifest.withoutHistory(), onDone);
+    }
+
+    private void save(AofFileChange change, AofManifest next, Consumer<@Nullable Throwable> onDone) {
+        change.replace(manifestName(), textOf(next)).start(failure -> {
+            manifest = failure == null ? next : manifest;
+            onDone.accept(failure);
+        });
+    }
+
+    // ---- deletion
 
     /** Deletes the history files. After a disk error they are deleted on a later call. */
     void removeHistory() {
@@ -210,6 +285,14 @@ public final class AofFiles {
         manifest.history().forEach(part -> disk.deleteAsync(fileOf(part)));
         AofManifest next = manifest.withoutHistory();
         save(next);
+    }
+
+    /** Replaces all files with empty ones. */
+    void replaceWithEmpty() {
+        createBase().close();
+        createUnlistedIncrement(format.firstBytes(true)).close();
+        installBase(false, true, 1);
+        removeHistory();
     }
 
     /** Deletes all files, when the node is reset. */

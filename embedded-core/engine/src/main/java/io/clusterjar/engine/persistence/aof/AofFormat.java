@@ -105,4 +105,13 @@ public interface AofFormat {
 
     /** Called after a failed fsync that Redis would repeat. It can throw to stop the node. */
     default void onFsyncFailed(Throwable failure) {}
+
+    /** Called after each failed write, with the time since the first. It can throw to stop the node. */
+    default void onWriteFailed(Throwable failure, long failingMs) {}
+
+    /** Throws an {@link UncheckedIOException} if nothing may follow the bytes that the start has found. */
+    default void beforeAppend() {}
+
+    /** Prepares the fsync after a failed one, which should have stored the file from {@code fromBytes} on. */
+    default void beforeFsyncRetry(AofFiles files, AofManifest.Part file, long fromBytes, long toBytes) {}
 }

@@ -9,11 +9,13 @@ import io.clusterjar.engine.core.FsyncListener;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.EarlierDiskException;
 import io.clusterjar.engine.port.time.Timers;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ final class AofSyncer implements ConfigListener {
     private final boolean inMemory;
     private final AppendOnlyFile aof;
     private final AofWriter writer;
+    private final AofFiles files;
     private final AofFormat format;
     private final AofErrors errors;
     private final FsyncListener onFsynced;
@@ -39,8 +42,16 @@ final class AofSyncer implements ConfigListener {
     private long fsyncedBytes;
     private long fsyncedOffset = -1;
 
+    /** True from a failed fsync until the bytes after {@link #fsyncedBytes} have been stored. */
+    private boolean retrying;
+
+    /** An fsync that has run beside a failed one proves nothing. */
+    private int failures;
+
     /** The replication offset when the file was opened, and thus of a base that was started with it. */
     private long openedAtOffset = -1;
+
+    private long heldAtOffset = -1;
 
     /** The replication offset that must be fsynced at once, whatever the policy. */
     private long urgentOffset = -1;
@@ -51,8 +62,8 @@ final class AofSyncer implements ConfigListener {
     /** True while an fsync of the open file is in progress. */
     private boolean syncing;
 
-    /** Runs when that fsync succeeds. */
-    private @Nullable Runnable whenSynced;
+    /** Receives the result of that fsync. */
+    private @Nullable Consumer<@Nullable Throwable> whenSynced;
 
     private long syncedMs = Long.MIN_VALUE / 2;
 
@@ -91,6 +102,7 @@ final class AofSyncer implements ConfigListener {
         this.writer = writer;
         this.onFsynced = onFsynced;
         config = env.config();
+        this.files = files;
         format = files.format();
         inMemory = files.disk().isInMemory() && config.simulatedDisk() == null;
         config.onChange(ConfigKey.APPENDFSYNC, this);
@@ -118,10 +130,55 @@ final class AofSyncer implements ConfigListener {
             next.run();
             return;
         }
-        whenSynced = next;
+        whenSynced = failure -> {
+            if (failure == null) {
+                next.run();
+            }
+        };
         if (!syncing) {
             syncLater(open);
         }
+    }
+
+    /** Fsyncs all that has been written in the background. {@code onDone} does not run if the file is closed first. */
+    void syncInBackground(Disk.Appender open, Consumer<@Nullable Throwable> onDone) {
+        if (syncing) {
+            whenSynced = failure -> {
+                if (failure == null && writer.file() == open) {
+                    syncInBackground(open, onDone);
+                } else {
+                    onDone.accept(failure);
+                }
+            };
+        } else {
+            whenSynced = onDone;
+            syncLater(open);
+        }
+    }
+
+    private void prepareRetry() {
+        if (retrying) {
+            format.beforeFsyncRetry(files, files.openPart(), fsyncedBytes, writer.writtenBytes());
+        }
+    }
+
+    private void syncBlocking(Disk.Appender open) {
+        try {
+            prepareRetry();
+            open.sync();
+            retrying = false;
+        } catch (UncheckedIOException e) {
+            noteFailure(e);
+            throw e;
+        }
+    }
+
+    private void noteFailure(Throwable failure) {
+        if (failure instanceof UncheckedIOException exit && EarlierDiskException.isExit(exit)) {
+            throw exit;
+        }
+        retrying = format.hasChecksums();
+        failures += retrying ? 1 : 0;
     }
 
     /**
@@ -139,12 +196,12 @@ final class AofSyncer implements ConfigListener {
             return true;
         }
         try {
-            open.sync();
+            syncBlocking(open);
         } catch (UncheckedIOException e) {
             onFsyncError(e);
             return false;
         }
-        markFsynced(writer.writtenBytes(), writer.bufferedBytes() == 0 ? role.replicationOffset() : fsyncedOffset);
+        markFsynced(writer.writtenBytes(), writtenOffset());
         return true;
     }
 
@@ -157,12 +214,13 @@ final class AofSyncer implements ConfigListener {
 
     /** Fsyncs the file without acknowledging anything, or throws. */
     void syncUnacknowledged(Disk.Appender open) {
-        open.sync();
+        syncBlocking(open);
         fsyncedBytes = format.hasChecksums() ? writer.writtenBytes() : fsyncedBytes;
     }
 
     /** Called when the writer has switched to another file. */
     void onOpened() {
+        retrying = false;
         openedAtOffset = role.replicationOffset();
         fsyncedBytes = 0; // a killed process may have left bytes that are only in the page cache
         if (!always && !everySecond && format.hasPosition()) {
@@ -178,6 +236,7 @@ final class AofSyncer implements ConfigListener {
         fsyncedBytes = 0;
         fsyncedOffset = -1;
         syncing = false;
+        retrying = false;
         closing = 0;
         generation++;
         if (holdingReplies) {
@@ -294,7 +353,7 @@ final class AofSyncer implements ConfigListener {
     private void syncNow(Disk.Appender open) {
         long startNs = env.clock().monotonicNs();
         try {
-            open.sync();
+            syncBlocking(open);
         } catch (UncheckedIOException e) {
             throw fatalFsyncError(e);
         }
@@ -309,14 +368,25 @@ final class AofSyncer implements ConfigListener {
         markFsynced(writer.writtenBytes(), role.replicationOffset());
     }
 
+    /** Returns a replication offset up to which the file has all writes. */
+    private long writtenOffset() {
+        return writer.bufferedBytes() == 0 ? role.replicationOffset() : writer.isHeld() ? heldAtOffset : fsyncedOffset;
+    }
+
+    /** Called when the writer begins to keep all further writes in its buffer. */
+    void onHeld() {
+        heldAtOffset = role.replicationOffset();
+    }
+
     private void syncLater(Disk.Appender open) {
         int startGeneration = generation;
         long bytes = writer.writtenBytes();
-        long upTo = writer.bufferedBytes() == 0 ? role.replicationOffset() : fsyncedOffset;
+        long upTo = writtenOffset();
         long startNs = env.clock().monotonicNs();
         syncing = true;
         syncedMs = nowMs();
-        open.syncAsync(failure -> {
+        int startFailures = failures;
+        Consumer<@Nullable Throwable> onDone = failure -> {
             if (generation != startGeneration) {
                 return;
             }
@@ -324,16 +394,26 @@ final class AofSyncer implements ConfigListener {
             if (holdingReplies) {
                 callListeners.notifyLatencyEvent("aof-fsync-always", env.clock().monotonicNs() - startNs);
             }
-            if (failure == null && writer.file() == open) {
+            if (failure != null) {
+                noteFailure(failure);
+            } else if (writer.file() == open && failures == startFailures) {
+                retrying = false;
                 markFsynced(bytes, upTo);
             }
             onSyncDone(failure);
-            Runnable next = whenSynced;
+            Consumer<@Nullable Throwable> next = whenSynced;
             whenSynced = null;
-            if (next != null && failure == null) {
-                next.run();
+            if (next != null) {
+                next.accept(failure);
             }
-        });
+        };
+        try {
+            prepareRetry();
+        } catch (UncheckedIOException e) {
+            onDone.accept(e);
+            return;
+        }
+        open.syncAsync(onDone);
     }
 
     /** Handles the completion of a background fsync. */
@@ -409,6 +489,11 @@ final class AofSyncer implements ConfigListener {
     }
 
     // ---- status
+
+    /** Returns true if an fsync can run in the background while other clients get their replies. */
+    boolean runsInBackground() {
+        return !inMemory && !always;
+    }
 
     boolean isAlways() {
         return always;

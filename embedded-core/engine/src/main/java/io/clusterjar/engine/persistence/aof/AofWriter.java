@@ -49,6 +49,11 @@ final class AofWriter {
     private int bytesInBase;
 
     private long postponedMs = NEVER;
+    private long failingSinceMs;
+
+    /** True while the commands stay in the buffer for a file that is being created. */
+    private boolean held;
+
     /** The length up to which the buffer may grow without asking for memory again. */
     private long approvedBytes = Memory.SMALL_BYTES;
 
@@ -97,16 +102,30 @@ final class AofWriter {
     /** Writes and fsyncs the file, and returns the result of {@link AofSyncer#syncBeforeSwitch}. */
     boolean finish() {
         write();
+        try {
+            format.beforeAppend();
+        } catch (UncheckedIOException e) {
+            errors.warn(String.valueOf(e.getMessage()));
+            return false;
+        }
         return file == null || syncer.syncBeforeSwitch(file);
     }
 
     /**
-     * Switches to {@code next}, and closes the previous file. {@link #finish} must
-     * have been called. Bytes still buffered wait for {@link #onRewriteEnded}.
+     * Switches to {@code next}, and closes the previous file. {@link #finish} must have been called. Bytes still buffered
+     * wait for {@link #onRewriteEnded}.
      *
      * @return the length of the previous file
      */
     long open(Disk.Appender next) {
+        long bytesBefore = switchTo(next);
+        encoder.prependSelect();
+        bytesInBase = buffer.length();
+        encoder.resetContext();
+        return bytesBefore;
+    }
+
+    private long switchTo(Disk.Appender next) {
         long lengthBytes = next.lengthBytes();
         endBatch();
         stampedBytes = -1;
@@ -114,15 +133,39 @@ final class AofWriter {
         if (before != null) {
             syncer.closeLater(before);
         }
-        encoder.prependSelect();
-        bytesInBase = buffer.length();
         long bytesBefore = writtenBytes;
         file = next;
         format.onPaddingRemoved();
         writtenBytes = lengthBytes;
         syncer.onOpened();
-        encoder.resetContext();
         return bytesBefore;
+    }
+
+    /** Writes the buffer, and returns true if a rewrite can start or end without blocking. */
+    boolean canSwitchInBackground() {
+        if (file == null || !syncer.runsInBackground() || errors.current() != null) {
+            return false;
+        }
+        write();
+        return buffer.length() == 0;
+    }
+
+    /** Keeps all further commands in the buffer, which must be empty, until {@link #release}. */
+    void hold() {
+        held = true;
+        syncer.onHeld();
+        encoder.resetContext();
+    }
+
+    boolean isHeld() {
+        return held;
+    }
+
+    /** Continues in {@code next}, or in the same file if that is null. Returns the length of a file that it has left. */
+    long release(Disk.@Nullable Appender next) {
+        held = false;
+        syncer.wakeAfter(0);
+        return next == null ? 0 : switchTo(next);
     }
 
     /** Handles the end of the rewrite that started with the open file. */
@@ -166,6 +209,7 @@ final class AofWriter {
         }
         endBatch();
         try {
+            format.beforeAppend();
             open.write(buffer.buffer(), 0, buffer.length());
             writtenBytes += buffer.length();
             buffer.truncate(0);
@@ -191,6 +235,7 @@ final class AofWriter {
         endBatch();
         buffer.truncate(0);
         bytesInBase = 0;
+        held = false;
         writtenBytes = 0;
         postponedMs = NEVER;
         errors.clear();
@@ -201,8 +246,11 @@ final class AofWriter {
 
     /** Makes space for the buffer and a further command, or sets the error that rejects writes. */
     void reserve(long commandBytes) {
-        if (file != null) {
+        if (file != null && !held) {
             errors.setReserveError(format.reserve(file, writtenBytes + buffer.length() + commandBytes));
+            if (errors.hasReserveError()) {
+                syncer.wakeAfter(AofSyncer.SYNC_INTERVAL_MS);
+            }
         }
     }
 
@@ -322,7 +370,7 @@ final class AofWriter {
         Disk.Appender to = file;
         postponedMs = NEVER;
         approvedBytes = Memory.SMALL_BYTES;
-        if (to == null || buffer.length() == 0 || bytesInBase > 0) {
+        if (to == null || buffer.length() == 0 || bytesInBase > 0 || held) {
             return;
         }
         encoder.appendAnnotation(format.fillerAt(writtenBytes + buffer.length()));
@@ -330,6 +378,7 @@ final class AofWriter {
         int length = buffer.length();
         long startNs = env.clock().monotonicNs();
         try {
+            format.beforeAppend();
             to.write(buffer.buffer(), 0, length);
         } catch (UncheckedIOException e) {
             onWriteError(to, e);
@@ -350,6 +399,8 @@ final class AofWriter {
             throw failure;
         }
         undoPartialWrite(to);
+        failingSinceMs = errors.hasWriteError() ? failingSinceMs : env.monotonicMs();
+        format.onWriteFailed(failure, env.monotonicMs() - failingSinceMs);
         errors.setWriteError(Disk.reason(failure));
         syncer.wakeAfter(AofSyncer.SYNC_INTERVAL_MS);
     }

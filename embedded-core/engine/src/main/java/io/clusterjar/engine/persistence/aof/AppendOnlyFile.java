@@ -35,6 +35,7 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.Position;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ public final class AppendOnlyFile
         implements PropagationSink, ConfigListener, SnapshotWriter.IdleListener, CommandSource, InfoSection {
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
     private static final long CHECK_INTERVAL_MS = 1000;
+
+    /** Beyond this, the writes that wait for the next incremental file make the node's thread create it. */
+    private static final int MAX_HELD_BYTES = 4 << 20;
 
     private enum State {
         OFF,
@@ -81,6 +85,16 @@ public final class AppendOnlyFile
     private State state = State.OFF;
     private boolean started;
     private @Nullable AofBaseWriter base;
+    private RewritePolicy policy = RewritePolicy.REDIS;
+
+    /** The step of the running rewrite that waits for fsyncs, or null. */
+    private @Nullable AofFileChange change;
+
+    private long changeSinceMs;
+
+    /** Continues a rewrite whose base was ready before its incremental file. */
+    private @Nullable Runnable afterSwitch;
+
     private boolean scheduled;
     private boolean lastFailed;
     private long nextDiskWarningMs = Long.MIN_VALUE;
@@ -90,6 +104,8 @@ public final class AppendOnlyFile
     private long closedBytes;
     /** The total length after the last rewrite. */
     private long rewrittenBytes;
+
+    private long baseBytes;
     /** The data in the base that is being written. */
     private Position basePosition = Position.EMPTY;
 
@@ -222,6 +238,7 @@ public final class AppendOnlyFile
 
     /** Returns the position of the next command, or null if the AOF is off or cannot be written. */
     public @Nullable AofPosition position() {
+        finishSwitch();
         long offsetBytes = state == State.ON ? writer.markPosition() : AofWriter.NO_POSITION;
         return offsetBytes == AofWriter.NO_POSITION
                 ? null
@@ -303,6 +320,7 @@ public final class AppendOnlyFile
             files.installBase(first.isRdb(), false, 0);
         }
 
+        baseBytes = rewrittenBytes;
         int increments = files.manifest().increments().size();
         writer.open(openIncrement());
         closedBytes -= files.manifest().increments().size() == increments ? writer.writtenBytes() : 0;
@@ -321,7 +339,7 @@ public final class AppendOnlyFile
                     || files.manifest().increments().isEmpty()) {
                 throw e;
             }
-            Disk.Appender unchecked = disk.append(files.fileOf(files.manifest().newestIncrement()));
+            Disk.Appender unchecked = files.openNewest();
             env.log().warning("The AOF has no checksums until the next start or rewrite: " + e.getMessage());
             return unchecked;
         }
@@ -338,6 +356,7 @@ public final class AppendOnlyFile
      * restart would load the state from before the AOF was enabled.
      */
     public void writeFirstBase() {
+        finishChange();
         if (canShutDown() || role.isLoading()) {
             return;
         }
@@ -353,7 +372,7 @@ public final class AppendOnlyFile
             onRewriteFailed(e);
             return;
         }
-        onBaseWritten(first, null);
+        onBaseWritten(first, null, false);
     }
 
     /**
@@ -361,6 +380,7 @@ public final class AppendOnlyFile
      * does not know that state and leaves the existing record in place.
      */
     public void flushAndSync(RdbInfo replicationInfo) {
+        finishChange();
         writer.flushAndSync(role.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
         recordWritten(role.replicationOffset());
     }
@@ -377,6 +397,7 @@ public final class AppendOnlyFile
     }
 
     private void stop() {
+        finishChange();
         boolean wasOn = state == State.ON;
         state = State.OFF;
         scheduled = false;
@@ -452,6 +473,7 @@ public final class AppendOnlyFile
 
     /** Like {@link #reload()}, within another memory budget. */
     public boolean reload(Memory memory) {
+        finishChange();
         writer.flushAndSync();
         dataset.clear();
         AofFiles found = new AofFiles(disk, config, format);
@@ -469,11 +491,13 @@ public final class AppendOnlyFile
 
     /** Removes the changes that were not propagated from the memory. Returns false if the files lack other writes. */
     public boolean discardUnpropagated() {
+        finishChange();
         AofBaseWriter running = base;
         if (running != null) { // its snapshot precedes those changes
             Throwable failure = running.finish();
+            finishChange();
             if (base == running) {
-                onBaseWritten(running, failure);
+                onBaseWritten(running, failure, false);
             }
         }
         writer.flushAndSync();
@@ -529,6 +553,7 @@ public final class AppendOnlyFile
     @Override
     public void onDataDiscarded() {
         if (state != State.OFF && format.hasPosition()) {
+            finishChange();
             writer.close();
             cancelRewrite();
             scheduled = false;
@@ -549,7 +574,13 @@ public final class AppendOnlyFile
 
     @Override
     public void endIteration() {
+        if (syncer.isAlways() || writer.bufferedBytes() > MAX_HELD_BYTES) {
+            finishSwitch();
+        }
         writer.flush();
+        if (policy.onFlushed()) {
+            env.timers().after(0, this::rewriteIfDue);
+        }
         recordWritten(syncer.fsyncedOffset());
     }
 
@@ -561,6 +592,9 @@ public final class AppendOnlyFile
 
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     public void ensureDurable() {
+        if (syncer.isAlways()) {
+            finishSwitch();
+        }
         writer.ensureDurable();
         recordWritten(syncer.fsyncedOffset());
     }
@@ -577,6 +611,7 @@ public final class AppendOnlyFile
 
     /** Makes the current stamp and all earlier writes durable. Returns false if that is not possible now. */
     public boolean syncStamp() {
+        finishSwitch();
         return state == State.ON && writer.syncStamp();
     }
 
@@ -586,6 +621,38 @@ public final class AppendOnlyFile
     }
 
     // ---- rewriting
+
+    public void setRewritePolicy(RewritePolicy rules) {
+        policy = rules;
+    }
+
+    /**
+     * Deletes the data that a full resync has replaced, if its files still precede the first base, and returns true if it
+     * has. A site's copy keeps them, because it has confirmed their writes.
+     */
+    public boolean discardReplacedFiles() {
+        if (state != State.WAIT_REWRITE || format.hasPosition()) {
+            return false;
+        }
+        writer.close();
+        try {
+            files.replaceWithEmpty();
+            return true;
+        } catch (UncheckedIOException e) {
+            env.log().warning("Cannot delete the AOF from before the full resync: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Returns the length of the commands that wait for the disk. */
+    public int bufferedBytes() {
+        return writer.bufferedBytes();
+    }
+
+    /** Returns the length of the base file. */
+    public long baseBytes() {
+        return baseBytes;
+    }
 
     public boolean isRewriting() {
         return base != null;
@@ -629,7 +696,7 @@ public final class AppendOnlyFile
 
     /** Starts a scheduled rewrite now, if that is possible. */
     public void rewriteIfScheduled() {
-        if (scheduled && canRewrite() && !backoff.isActive(env.monotonicMs())) {
+        if (scheduled && canRewrite() && !backoff.isActive(env.monotonicMs()) && policy.permitsAttempt()) {
             rewrite();
         }
     }
@@ -637,7 +704,11 @@ public final class AppendOnlyFile
     /** Starts a rewrite. Returns false if it cannot be started. */
     boolean rewrite() {
         scheduled = false;
-        if (state == State.ON && !writer.finish()) {
+        if (state == State.ON && switchesInBackground()) {
+            writer.hold();
+            switchFile(startBase());
+            return true;
+        } else if (state == State.ON && !writer.finish()) {
             onRewriteFailed(Disk.failure("cannot fsync the previous AOF file"));
             return false;
         }
@@ -654,46 +725,145 @@ public final class AppendOnlyFile
             onRewriteFailed(e);
             return false;
         }
+        var _ = startBase();
+        return true;
+    }
+
+    private boolean switchesInBackground() {
+        return policy.avoidsBlocking() && writer.canSwitchInBackground();
+    }
+
+    private AofBaseWriter startBase() {
         rewriteCount++;
         env.log().progress("Background append only file rewriting started");
         basePosition = dataset.history().position();
         AofBaseWriter newBase = new AofBaseWriter(env, dataset, snapshotWriter, files);
         base = newBase;
-        newBase.write(failure -> {
-            if (base == newBase) {
-                onBaseWritten(newBase, failure);
+        newBase.write(policy.onStarted(), failure -> {
+            Runnable next = () -> {
+                if (base == newBase) {
+                    onBaseWritten(newBase, failure, true);
+                }
+            };
+            if (writer.isHeld() && base == newBase) {
+                afterSwitch = next;
+            } else {
+                next.run();
             }
         });
-        return true;
+        return newBase;
     }
 
-    private void onBaseWritten(AofBaseWriter written, @Nullable Throwable failure) {
+    /** Fsyncs the open file and lists the next one, while the writes since the snapshot wait in the buffer. */
+    private void switchFile(AofBaseWriter started) {
+        Disk.Appender open = Objects.requireNonNull(writer.file());
+        AofFileChange steps = beginChange()
+                .step(
+                        () -> {
+                            if (!syncer.syncBeforeSwitch(open)) {
+                                throw Disk.failure("cannot fsync the previous AOF file");
+                            }
+                        },
+                        next -> syncer.syncInBackground(open, next));
+        files.createIncrement(steps, format.firstBytes(true), failure -> {
+            change = null;
+            Runnable next = afterSwitch;
+            afterSwitch = null;
+            closedBytes += writer.release(failure == null ? files.openNewest() : null);
+            if (failure != null) {
+                onBaseWritten(started, failure, false);
+            } else if (next != null) {
+                next.run();
+            }
+        });
+    }
+
+    private AofFileChange beginChange() {
+        change = files.newChange();
+        changeSinceMs = env.monotonicMs();
+        return change;
+    }
+
+    /** Lets the writer continue now, for a caller that cannot wait. */
+    private void finishSwitch() {
+        if (change != null && writer.isHeld()) {
+            change.finishNow();
+        }
+    }
+
+    private void finishChange() {
+        while (change != null) {
+            change.finishNow();
+        }
+    }
+
+    private void onBaseWritten(AofBaseWriter written, @Nullable Throwable failure, boolean mayWait) {
         lastSeconds = written.elapsedSeconds();
         if (failure != null) {
-            written.discard();
-            base = null;
-            onRewriteFailed(failure);
+            onBaseFailed(written, failure);
             return;
         }
-        long baseBytes = written.close();
-        base = null;
+        long lengthBytes = written.close();
+        boolean unlisted = state == State.WAIT_REWRITE;
+        if (mayWait && switchesInBackground()) {
+            files.installBase(beginChange(), written.isRdb(), unlisted, notInstalled -> {
+                change = null;
+                if (notInstalled != null) {
+                    onBaseFailed(written, notInstalled);
+                    return;
+                }
+                onBaseInstalled(lengthBytes);
+                files.removeHistory(beginChange(), notRemoved -> {
+                    change = null;
+                    onRewriteSucceeded(written, notRemoved);
+                });
+            });
+            return;
+        }
         try {
-            files.installBase(written.isRdb(), state == State.WAIT_REWRITE, state == State.OFF ? 0 : 1);
+            files.installBase(written.isRdb(), unlisted, state == State.OFF ? 0 : 1);
         } catch (UncheckedIOException e) {
-            onRewriteFailed(e);
+            onBaseFailed(written, e);
             return;
         }
-        dataset.history().onAofRewritten(basePosition, state == State.ON);
-        writer.onRewriteEnded(true);
+        onBaseInstalled(lengthBytes);
+        UncheckedIOException notRemoved = null;
         try {
             files.removeHistory();
         } catch (UncheckedIOException e) {
-            env.log().warning("Cannot remove the old AOF files after the rewrite: " + e.getMessage());
+            notRemoved = e;
+        }
+        onRewriteSucceeded(written, notRemoved);
+    }
+
+    private void onBaseFailed(AofBaseWriter written, Throwable failure) {
+        written.discard();
+        try {
+            files.removeUnlistedBase();
+        } catch (UncheckedIOException e) {
+            env.log().warning("Cannot look for an unused base file: " + e.getMessage());
+        }
+        base = null;
+        onRewriteFailed(failure);
+    }
+
+    private void onBaseInstalled(long lengthBytes) {
+        dataset.history().onAofRewritten(basePosition, state == State.ON);
+        writer.onRewriteEnded(true);
+        baseBytes = lengthBytes;
+        closedBytes = lengthBytes;
+        rewrittenBytes = lengthBytes + writer.writtenBytes();
+        policy.onSucceeded();
+    }
+
+    private void onRewriteSucceeded(AofBaseWriter written, @Nullable Throwable notRemoved) {
+        base = null;
+        written.releaseSpace();
+        if (notRemoved != null) {
+            env.log().warning("Cannot remove the old AOF files after the rewrite: " + notRemoved.getMessage());
         }
         env.log().progress("Background AOF rewrite terminated with success");
         env.log().progress("Background AOF rewrite finished successfully");
-        closedBytes = baseBytes;
-        rewrittenBytes = baseBytes + writer.writtenBytes();
         lastFailed = false;
         backoff.reset();
         if (state == State.WAIT_REWRITE) {
@@ -705,7 +875,8 @@ public final class AppendOnlyFile
     private void onRewriteFailed(Throwable failure) {
         env.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
         lastFailed = true;
-        backoff.onFailure(env.monotonicMs());
+        backoff.onFailure(env.monotonicMs(), policy.maxBackoffMs());
+        policy.onFailed(failure);
         writer.onRewriteEnded(false);
         if (state == State.WAIT_REWRITE) {
             writer.close(); // the incremental file is useless without a base
@@ -714,6 +885,7 @@ public final class AppendOnlyFile
     }
 
     private void cancelRewrite() {
+        finishChange();
         AofBaseWriter cancelled = base;
         base = null;
         if (cancelled != null) {
@@ -729,7 +901,15 @@ public final class AppendOnlyFile
             scheduleCheck();
         }
         rewriteIfScheduled();
-        if (shouldAutoRewrite()) {
+        rewriteIfDue();
+    }
+
+    private void rewriteIfDue() {
+        if (!shouldAutoRewrite()) {
+            return;
+        } else if (switchesInBackground()) {
+            rewrite();
+        } else {
             syncer.prepareToFinish(() -> {
                 if (shouldAutoRewrite()) {
                     rewrite();
@@ -748,7 +928,12 @@ public final class AppendOnlyFile
     }
 
     private boolean shouldAutoRewrite() {
-        return state == State.ON && canRewrite() && hasGrown() && !backoff.isActive(env.monotonicMs());
+        boolean due = policy.isDue() || hasGrown();
+        return state == State.ON
+                && canRewrite()
+                && due
+                && !backoff.isActive(env.monotonicMs())
+                && policy.permitsAttempt();
     }
 
     private boolean hasGrown() {
@@ -772,7 +957,7 @@ public final class AppendOnlyFile
 
     /** Returns the time for which the oldest background fsync has been running, or 0. */
     public long pendingSyncMs() {
-        return syncer.pendingSyncMs();
+        return Math.max(syncer.pendingSyncMs(), change == null ? 0 : env.monotonicMs() - changeSinceMs);
     }
 
     /** Returns true if the AOF is on and its last rewrite failed. */

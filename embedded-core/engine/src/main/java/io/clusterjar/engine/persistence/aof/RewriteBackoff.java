@@ -1,6 +1,6 @@
 package io.clusterjar.engine.persistence.aof;
 
-/** Exponential backoff for automatic rewrites: one minute after three consecutive failures, doubling up to an hour. */
+/** Exponential backoff for automatic rewrites: one minute after three consecutive failures, doubling up to a limit. */
 final class RewriteBackoff {
     private static final int FAILURE_THRESHOLD = 3;
     private static final int MAX_MINUTES = 60;
@@ -16,11 +16,11 @@ final class RewriteBackoff {
         untilMs = 0;
     }
 
-    void onFailure(long nowMs) {
+    void onFailure(long nowMs, long maxMs) {
         failures++;
         if (failures >= FAILURE_THRESHOLD) {
             minutes = Math.clamp(minutes * 2L, 1, MAX_MINUTES);
-            untilMs = nowMs + minutes * MINUTE_MS;
+            untilMs = nowMs + Math.min(maxMs, minutes * MINUTE_MS);
         }
     }
 

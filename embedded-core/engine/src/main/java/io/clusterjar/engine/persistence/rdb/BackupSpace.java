@@ -44,6 +44,11 @@ public final class BackupSpace implements RdbSink {
         permittedBytes = uncheckedBytes;
     }
 
+    /** Returns the space that a backup of this size needs, apart from the margin of its volume. */
+    public static long bytesFor(long lengthBytes) {
+        return (1 + RESERVED_COPIES) * (lengthBytes + STEP_BYTES);
+    }
+
     @Override
     public void write(byte[] bytes, int offset, int length) {
         if (writtenBytes + length > permittedBytes) {

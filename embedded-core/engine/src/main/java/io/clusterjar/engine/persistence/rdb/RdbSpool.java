@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.TemporarySpace;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.ChunkedBuffer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
 
     private final Disk disk;
     private final String name;
+    private final TemporarySpace space;
     private @Nullable ChunkedBuffer memory = new ChunkedBuffer(Memory.UNLIMITED); // small, so it needs no limit
     private Disk.@Nullable Appender file;
     private long lengthBytes;
@@ -25,6 +27,11 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
 
     /** Creates an empty buffer that spills to the file {@code name}. */
     public RdbSpool(Disk disk, String name) {
+        this(disk, name, TemporarySpace.UNLIMITED);
+    }
+
+    public RdbSpool(Disk disk, String name, TemporarySpace space) {
+        this.space = space;
         this.disk = disk;
         this.name = name;
     }
@@ -38,6 +45,7 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
     public void write(byte[] bytes, int offset, int length) {
         ChunkedBuffer inMemory = memory;
         if (inMemory != null && inMemory.lengthBytes() + length > MAX_IN_MEMORY_BYTES) {
+            space.take((int) inMemory.lengthBytes());
             file = disk.create(name);
             copy(inMemory, file);
             inMemory = null;
@@ -46,6 +54,7 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
         if (inMemory != null) {
             inMemory.write(bytes, offset, length);
         } else if (file != null) {
+            space.take(length);
             file.write(bytes, offset, length);
         }
         lengthBytes += length;
@@ -92,6 +101,9 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
     private void removeFile() {
         if (file != null && closed && (readers == 0 || disk.isInMemory())) {
             disk.deleteTemporary(name);
+        }
+        if (closed && readers == 0) {
+            space.release();
         }
     }
 

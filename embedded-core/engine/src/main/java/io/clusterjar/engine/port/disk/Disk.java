@@ -60,6 +60,12 @@ public interface Disk extends AutoCloseable {
     /** Opens a file for appending, and creates it if it is missing. */
     Appender append(String name);
 
+    /**
+     * Writes a file again from an offset on, with the content that it has now, so that the next fsync stores those bytes.
+     * After a failed fsync, Linux keeps the pages in its cache, but no longer writes them.
+     */
+    default void writeAgain(String name, long fromBytes) {}
+
     /** Renames a file durably, replacing the target. Only synced content is guaranteed to survive a power loss. */
     void rename(String from, String to);
 
@@ -138,6 +144,11 @@ public interface Disk extends AutoCloseable {
         return Volume.UNKNOWN;
     }
 
+    /** Returns the space on the file system of a subdirectory, which can be a link to another one. */
+    default Volume volume(String subdirectory) {
+        return volume();
+    }
+
     /** Returns the off-heap value storage, or null if there is none. */
     default @Nullable OffHeapConfig offHeapConfig() {
         return null;
@@ -207,6 +218,9 @@ public interface Disk extends AutoCloseable {
             }
             onDone.accept(failure);
         }
+
+        /** Simulates a failed fsync of Linux on a disk in memory: no later one stores the bytes that are unsynced now. */
+        default void loseUnsynced() {}
 
         long lengthBytes();
 

@@ -15,4 +15,9 @@ public final class EarlierDiskException extends IOException {
     public static UncheckedIOException exit(String message) {
         return new UncheckedIOException(message, new EarlierDiskException(message));
     }
+
+    /** Returns true for a result of {@link #exit}. */
+    public static boolean isExit(Throwable failure) {
+        return failure.getCause() instanceof EarlierDiskException;
+    }
 }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.ResyncGuard;
 import io.clusterjar.engine.site.events.FormerMasterEvents;
+import io.clusterjar.engine.site.space.ReplicaSpace;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.ModuleValue;
 import java.io.UncheckedIOException;
@@ -32,6 +33,8 @@ public final class ResyncProtection implements ResyncGuard {
     private final Disk disk;
     private final FormerMasterEvents events;
     private final OwnWrites ownWrites;
+    private final ReplicaSpace space;
+    private final ResyncCopies copies;
     private @Nullable KeyComparison comparison;
     private @Nullable ResyncBackup running;
     private @Nullable Saved saved;
@@ -40,7 +43,11 @@ public final class ResyncProtection implements ResyncGuard {
     /** False while no backup has events, which spares a listing of the directory. */
     private boolean mayHaveSavedEvents = true;
 
-    public ResyncProtection(Engine engine, SnapshotWriter snapshots, Disk disk, FormerMasterEvents events) {
+    public ResyncProtection(
+            Engine engine, SnapshotWriter snapshots, Disk disk, FormerMasterEvents events, ReplicaSpace space) {
+        this.space = space;
+        copies = new ResyncCopies(disk, engine.env().log());
+        space.setOptionalFiles(copies::deleteOne);
         this.engine = engine;
         this.snapshots = snapshots;
         this.disk = disk;
@@ -66,7 +73,7 @@ public final class ResyncProtection implements ResyncGuard {
             engine.execution().pauses().begin(Pauses.Purpose.BACKUP, Long.MAX_VALUE, Pauses.Mode.WRITE);
         }
         Version version = version();
-        ResyncBackup backup = new ResyncBackup(engine, snapshots, disk, ownWrites.exist(), failure -> {
+        ResyncBackup backup = new ResyncBackup(engine, snapshots, disk, space, copies, ownWrites.exist(), failure -> {
             String cause = failure == null ? commit(version) : String.valueOf(failure.getMessage());
             if (cause != null) {
                 discard();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,10 @@ public final class EventKeys implements FollowUp.Source {
     /** The code of the error at a limit. */
     public static final String FULL = "OUTBOXFULL";
 
+    /** The cause of that error if the disk has no room. */
+    public static final String DISK_FULL =
+            "The disk has no room for more events. Restore the link to the central server, or free space";
+
     static final int MAX_KEY_BYTES = 32;
 
     /** The most keys in one {@link EventBacklog}. */
@@ -61,6 +66,7 @@ public final class EventKeys implements FollowUp.Source {
     private final Engine engine;
     private final ServerConfig config;
     private final Supplier<Object> generation;
+    private final LongPredicate fitsOnDisk;
     private final DeliveredCopies deliveredCopies;
     private final KeyFinder finder = new KeyFinder();
     /** The slots that may have a list. */
@@ -79,7 +85,8 @@ public final class EventKeys implements FollowUp.Source {
     private int nextSlot;
 
     /** Installs itself. The result of {@code generation} changes whenever the node may have gained keys in bulk. */
-    public EventKeys(Engine engine, Supplier<Object> generation) {
+    public EventKeys(Engine engine, Supplier<Object> generation, LongPredicate fitsOnDisk) {
+        this.fitsOnDisk = fitsOnDisk;
         this.engine = engine;
         this.generation = generation;
         config = engine.env().config();
@@ -142,6 +149,8 @@ public final class EventKeys implements FollowUp.Source {
             throw new CommandError("ERR The key " + Bytes.text(keyOf(slot)) + " is reserved for events. Delete it");
         } else if (!engine.env().memory().canStore(4L * entryBytes)) {
             throw CommandError.outOfMemory();
+        } else if (!fitsOnDisk.test(entryBytes)) {
+            throw new CommandError(FULL + " " + DISK_FULL);
         }
         if (!generation.get().equals(searchedGeneration)
                 || (isFull(limits, entryBytes) && engine.env().monotonicMs() - countedAtMs >= COUNT_PERIOD_MS)) {

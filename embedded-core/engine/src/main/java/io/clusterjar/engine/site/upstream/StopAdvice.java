@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The remedy for an edge replica that has stopped before a command of its master. */
 final class StopAdvice {
-    private static final String RESYNC = "send the machine REPLICAOF NO ONE, and restart it for a full resync";
 
     private StopAdvice() {}
 
@@ -42,9 +41,9 @@ final class StopAdvice {
             return "Restart it with " + String.join(", and with ", settings);
         } else if (later != null) {
             return "It needs " + later + ", which clusterjar does not emulate. Stop using it on the master, and delete"
-                    + " the keys of new types there. Then " + RESYNC;
+                    + " the keys of new types there";
         }
-        return "The log has the error. Restart it with the master's version and modules. If it has those, " + RESYNC;
+        return "The log has the error. Restart it with the master's version and modules, if it lacks them";
     }
 
     /** Prefers the master's version, which also has its options and its later commands. */

@@ -43,9 +43,7 @@ final class FilterWrite {
 
     /** Returns the value of a parameter that determines a property of a new filter. */
     String parameter(ModuleParameter parameter) {
-        String value = call.mustObey()
-                ? parameter.defaultValue()
-                : call.config().modules().text(parameter);
+        String value = call.usesModuleParameters() ? call.config().modules().text(parameter) : parameter.defaultValue();
         usedCustomParameter |= !value.equals(parameter.defaultValue());
         return value;
     }

@@ -27,6 +27,10 @@ final class AofFileCheck implements AutoCloseable {
     private int at;
     private int end;
     private long validBytes;
+
+    /** A header shows that the bytes before this offset were fsynced. */
+    private long provenBytes;
+
     private boolean synced;
     private boolean foreign;
     private boolean padded;
@@ -59,6 +63,7 @@ final class AofFileCheck implements AutoCloseable {
                     && header.lengthBytes() == limit - content
                     && header.checksum() == AofBatch.checksum(buffer, content, header.lengthBytes())) {
                 String term = AofBatch.term(buffer, content, header.lengthBytes());
+                noteProof(header, base + start);
                 stamp = term == null ? stamp : new AofStamp(term, header.offset());
                 return;
             }
@@ -88,6 +93,7 @@ final class AofFileCheck implements AutoCloseable {
             foreign = FOREIGN_STARTS.stream().anyMatch(start::startsWith);
             return false;
         }
+        long headerAt = base + at;
         at += AofBatch.HEADER_BYTES;
         int termBytes = Math.min(header.lengthBytes(), AofBatch.MAX_STAMP_BYTES);
         String term = fill(termBytes) ? AofBatch.term(buffer, at, termBytes) : null;
@@ -107,8 +113,15 @@ final class AofFileCheck implements AutoCloseable {
         stamp = term != null
                 ? new AofStamp(term, header.offset())
                 : new AofStamp(stamp.term(), Math.max(stamp.offset(), header.offset()));
+        noteProof(header, headerAt);
         validBytes = base + at;
         return true;
+    }
+
+    private void noteProof(AofBatch header, long headerAt) {
+        if (header.unsyncedBytes() != AofBatch.UNKNOWN) {
+            provenBytes = Math.max(provenBytes, headerAt - header.unsyncedBytes());
+        }
     }
 
     private void skipPadding() {
@@ -167,6 +180,10 @@ final class AofFileCheck implements AutoCloseable {
     /** Returns the offset after the last valid batch. */
     long validBytes() {
         return validBytes;
+    }
+
+    long provenBytes() {
+        return provenBytes;
     }
 
     long lengthBytes() {

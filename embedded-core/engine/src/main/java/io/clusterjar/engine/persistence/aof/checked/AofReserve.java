@@ -1,6 +1,7 @@
 package io.clusterjar.engine.persistence.aof.checked;
 
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.engine.port.time.Timers;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ final class AofReserve {
 
     private static final long RETRY_MS = 1000;
 
+    /** Below this free space, the padding leaves the rest of the disk to deletions and rewrites. */
+    private static final long SCARCE_BYTES = 1024 * 1024;
+
+    private static final int SCARCE_STEP_BYTES = 4096;
+
     /** Redis reads annotations of up to 1,023 bytes. */
     private static final int LINE_BYTES = 512;
 
@@ -39,6 +45,7 @@ final class AofReserve {
 
     private final Disk disk;
     private long endBytes;
+    private long headroomBytes = HEADROOM_BYTES;
     private @Nullable String failure;
     private boolean padded;
     /** A moving average. */
@@ -66,19 +73,22 @@ final class AofReserve {
     @Nullable
     String cover(Disk.Appender file, long lengthBytes) {
         boolean failed = failure != null;
-        if (failed ? retry != null : lengthBytes + HEADROOM_BYTES <= endBytes) {
+        if (failed ? retry != null : lengthBytes + headroomBytes <= endBytes) {
             return failure;
         }
+        Volume volume = disk.volume();
+        boolean scarce = volume.totalBytes() > 0 && volume.freeBytes() < SCARCE_BYTES;
+        headroomBytes = scarce ? SCARCE_STEP_BYTES : HEADROOM_BYTES;
         long unpaddedEnd = lengthBytes + UNPADDED_BYTES;
-        if (!failed
-                && syncBytes >= LARGE_SYNC_BYTES
-                && disk.volume().missingBytes(unpaddedEnd - file.lengthBytes()) == 0) {
+        if (!failed && syncBytes >= LARGE_SYNC_BYTES && volume.missingBytes(unpaddedEnd - file.lengthBytes()) == 0) {
             endBytes = unpaddedEnd;
             padded = false;
             return null;
         }
         // A retry asks for more, so that health does not change with each write.
-        long end = (lengthBytes + HEADROOM_BYTES + (failed ? 2 : 1) * CHUNK_BYTES) / LINE_BYTES * LINE_BYTES;
+        long end = (lengthBytes + headroomBytes + (failed ? 2 : 1) * (scarce ? SCARCE_STEP_BYTES : CHUNK_BYTES))
+                / LINE_BYTES
+                * LINE_BYTES;
         try {
             file.preallocate(end, lines);
             endBytes = end;

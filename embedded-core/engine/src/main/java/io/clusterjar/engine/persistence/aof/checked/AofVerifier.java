@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,20 +27,16 @@ final class AofVerifier implements AofFormat.Verifier {
     private final NodeEnvironment env;
     private final AofFiles files;
     private final Deque<AofManifest.Part> remaining;
-    private final Consumer<AofStamp> onVerified;
+    private final CheckedFormat format;
     private long startOffset;
     private @Nullable AofFileCheck current;
     private AofStamp stamp = AofStamp.NONE;
     private long cutBytes;
 
-    /** Checks {@code parts}, all of which exist. The last stamp goes to {@code onVerified}. */
+    /** Checks {@code parts}, all of which exist. The first is checked from {@code startOffset}. */
     AofVerifier(
-            NodeEnvironment env,
-            AofFiles files,
-            List<AofManifest.Part> parts,
-            long startOffset,
-            Consumer<AofStamp> onVerified) {
-        this.onVerified = onVerified;
+            NodeEnvironment env, AofFiles files, List<AofManifest.Part> parts, long startOffset, CheckedFormat format) {
+        this.format = format;
         this.env = env;
         this.files = files;
         this.startOffset = startOffset;
@@ -60,7 +55,7 @@ final class AofVerifier implements AofFormat.Verifier {
             startOffset = 0;
             remaining.remove();
         }
-        onVerified.accept(stamp);
+        format.onVerified(stamp);
         return true;
     }
 
@@ -84,6 +79,9 @@ final class AofVerifier implements AofFormat.Verifier {
             truncate(part, check.validBytes());
         } else {
             cut(part, check.validBytes());
+        }
+        if (remaining.size() == 1) {
+            format.store(new UnprovenTail(files, part, check.provenBytes(), check.validBytes()));
         }
         return true;
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.aof.checked;
 
+import io.clusterjar.engine.core.HeldReplies;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.aof.AofFiles;
 import io.clusterjar.engine.persistence.aof.AofFormat;
@@ -8,12 +9,14 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.EarlierDiskException;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The format of an edge node. It groups the commands into {@linkplain AofBatch batches}. */
 public final class CheckedFormat implements AofFormat {
     private static final int NO_BATCH = -1;
+    private static final long RETRY_MS = 1000;
     private static final byte[] BLANK_HEADER = new byte[AofBatch.HEADER_BYTES];
 
     /** How a node keeps its data safe. */
@@ -36,6 +39,12 @@ public final class CheckedFormat implements AofFormat {
 
     /** The offset of the stamp after the last batch. */
     private long stampOffset;
+
+    /** The end of the loaded AOF while it cannot be stored. */
+    private @Nullable UnprovenTail unproven;
+
+    private String storeFailure = "";
+    private long retryAtMs;
 
     public CheckedFormat(NodeEnvironment env, Disk disk, Role role, boolean padded) {
         this.env = env;
@@ -64,7 +73,41 @@ public final class CheckedFormat implements AofFormat {
 
     @Override
     public Verifier newVerifier(AofFiles files, List<AofManifest.Part> parts, long startOffset) {
-        return new AofVerifier(env, files, parts, startOffset, stamp -> loadedStamp = stamp);
+        return new AofVerifier(env, files, parts, startOffset, this);
+    }
+
+    void onVerified(AofStamp stamp) {
+        loadedStamp = stamp;
+    }
+
+    /** Stores the end of the loaded AOF. If that fails, a machine without peers still serves reads. */
+    void store(UnprovenTail tail) {
+        unproven = null;
+        try {
+            tail.store();
+        } catch (UncheckedIOException e) {
+            if (role == Role.COPY || EarlierDiskException.isExit(e)) {
+                throw e;
+            }
+            unproven = tail;
+            storeFailure = Disk.reason(e);
+            retryAtMs = env.monotonicMs() + RETRY_MS;
+        }
+    }
+
+    @Override
+    public void beforeAppend() {
+        if (unproven != null && env.monotonicMs() >= retryAtMs) {
+            store(unproven);
+        }
+        if (unproven != null) {
+            throw Disk.failure("storing the end of the AOF: " + storeFailure);
+        }
+    }
+
+    @Override
+    public void beforeFsyncRetry(AofFiles files, AofManifest.Part file, long fromBytes, long toBytes) {
+        new UnprovenTail(files, file, fromBytes, toBytes).writeAgain();
     }
 
     @Override
@@ -114,6 +157,7 @@ public final class CheckedFormat implements AofFormat {
     @Override
     public void reset() {
         loadedStamp = AofStamp.NONE;
+        unproven = null;
     }
 
     @Override
@@ -123,6 +167,14 @@ public final class CheckedFormat implements AofFormat {
 
     @Override
     public @Nullable String reserve(Disk.Appender file, long lengthBytes) {
+        try {
+            beforeAppend();
+        } catch (UncheckedIOException e) {
+            if (EarlierDiskException.isExit(e)) {
+                throw e;
+            }
+            return Disk.reason(e);
+        }
         return reserve == null ? null : reserve.cover(file, lengthBytes);
     }
 
@@ -151,11 +203,19 @@ public final class CheckedFormat implements AofFormat {
         return role == Role.CONFIRMING;
     }
 
-    /** A second fsync can succeed without the data. */
+    /** A restart drops the unconfirmed writes, for which the reads of their keys would wait. */
     @Override
     public void onFsyncFailed(Throwable failure) {
         if (servesAlone()) {
             throw EarlierDiskException.exit("Cannot fsync the AOF file: " + Disk.reason(failure));
+        }
+    }
+
+    /** By then, the clients of the writes have been disconnected. */
+    @Override
+    public void onWriteFailed(Throwable failure, long failingMs) {
+        if (servesAlone() && failingMs >= HeldReplies.MAX_WAIT_MS) {
+            throw EarlierDiskException.exit("Cannot write the AOF file: " + Disk.reason(failure));
         }
     }
 }
