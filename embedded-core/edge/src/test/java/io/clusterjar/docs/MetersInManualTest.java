@@ -32,6 +32,9 @@ class MetersInManualTest {
     private static final Manual METERS =
             Manual.page("docs/guides/edge/edge-operations.md").section("Meters");
 
+    /** {@code clusterjar_site} is a function library. */
+    private static final String METRIC = "\\b(clusterjar_(?!site\\b)[a-z_]+)";
+
     private static EmbeddedRedis central;
     private static EdgeRedis edge;
     private static int httpPort;
@@ -81,10 +84,12 @@ class MetersInManualTest {
     void shouldServeEveryMetric() throws IOException {
         URI uri = URI.create("http://127.0.0.1:" + httpPort + "/metrics");
         try (InputStream in = uri.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
-            // clusterjar_site is a function library.
+
             assertThat(new String(in.readAllBytes(), UTF_8).lines())
                     .map(line -> line.replaceFirst("\\{.*", ""))
-                    .containsAll(Manual.read().find("\\b(clusterjar_(?!site\\b)[a-z_]+)"));
+                    .containsAll(Manual.read().find(METRIC))
+                    .containsAll(
+                            Manual.page("samples/edge-deployment/alerts.yaml").find(METRIC));
         }
     }
 

@@ -39,7 +39,7 @@ class ReasonCodesPageTest {
 
     @Test
     void shouldSelectOnlyPublishedCodesInTheExampleAlerts() throws IOException {
-        String guide = Files.readString(Repository.ROOT.resolve("docs/guides/edge/edge-operations.md"));
+        String guide = Files.readString(Repository.ROOT.resolve("samples/edge-deployment/alerts.yaml"));
 
         assertThat(Pattern.compile("code[=!~]+\"([^\"]+)\"")
                         .matcher(guide)
@@ -71,7 +71,7 @@ class ReasonCodesPageTest {
                         "A thread or a class has failed, errors have stopped nodes 5 times in 10 minutes, the event "
                                 + "loop has hung for 5 minutes, or a node's directory was deleted",
                         "Always",
-                        "Restart the process. If a deleted directory was the only copy, take a backup first. If it "
+                        "Restart the process; `clusterjar edge` exits by itself. If a deleted directory was the only copy, take a backup first. If it "
                                 + "recurs, raise `-Xmx`, and report it with the log.");
             case MEMORY_FULL ->
                 row(
@@ -98,9 +98,9 @@ class ReasonCodesPageTest {
                                 + "a slow command.");
             case DISK_FULL ->
                 row(
-                        "The disk has less than 5% and less than 1 GiB free",
-                        "A master has less than 64 KiB free",
-                        "Free space. Old backups, `damaged-*` and `replaced-*` can be moved away.");
+                        "The disk has little [spare space](../guides/edge/edge-operations.md#disk-space), or less than 5% and 1 GiB free",
+                        "A master refuses the writes that add data",
+                        "Delete keys, let the outbox drain, or free space. Old backups, `damaged-*` and `replaced-*` can be moved away.");
             case DISK_FAILING ->
                 row(
                         "A node or the outbox cannot write its files, or an fsync takes over 5 s. Writes can fail "
@@ -138,7 +138,7 @@ class ReasonCodesPageTest {
                 row(
                         "A replica outside a site has stopped before a write that it cannot execute",
                         "It resyncs [after an upgrade](stored-formats.md#data-of-older-releases)",
-                        "[Restart it](../guides/edge/edge-operations.md#a-replica-that-has-stopped) with the "
+                        "It [resyncs by itself](../guides/edge/edge-operations.md#a-replica-that-has-stopped). If that recurs, set the "
                                 + "`--server-version`, `--modules` or `databases` that the reason names.");
             case DATA_REPLACED ->
                 row(

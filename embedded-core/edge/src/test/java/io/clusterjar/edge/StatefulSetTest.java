@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the site of the manifest in docs/guides/edge/edge-deployment.md, with a model of a StatefulSet and its headless
+ * Runs the site of samples/edge-deployment/site.yaml, with a model of a StatefulSet and its headless
  * service. Each new pod gets a new loopback address.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only one loopback address")
@@ -46,7 +46,7 @@ class StatefulSetTest {
 
     @BeforeEach
     void readManifest() throws IOException {
-        manifest = Files.readString(Repository.ROOT.resolve("docs/guides/edge/edge-deployment.md"));
+        manifest = Files.readString(Repository.ROOT.resolve("samples/edge-deployment/site.yaml"));
         assertThat(manifest).containsPattern("readinessProbe:\\s+httpGet: \\{path: /synced,");
         publishesNotReady = Boolean.parseBoolean(setting("publishNotReadyAddresses: "));
         port = FreePorts.consecutive(3);
