@@ -55,7 +55,7 @@ public final class MachineGuard implements ReplicationGuard {
             SnapshotWriter snapshots,
             Disk disk,
             NodeSpace nodeSpace) {
-        space = new ReplicaSpace(nodeSpace);
+        space = new ReplicaSpace(nodeSpace, false);
         config = engine.env().config();
         memory = engine.env().memory();
         dataset = engine.dataset();

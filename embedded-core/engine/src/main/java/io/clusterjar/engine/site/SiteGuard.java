@@ -100,7 +100,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             BooleanSupplier blocked) {
         this.blocked = blocked;
         this.spaceCheck = spaceCheck;
-        space = new ReplicaSpace(nodeSpace);
+        space = new ReplicaSpace(nodeSpace, true);
         this.engine = engine;
         this.admission = admission;
         this.cluster = cluster;

@@ -46,9 +46,11 @@ class DiskSimulationTest {
     private static final long RECOVERY_MS = DiskWorkload.RECOVERY_MS;
 
     static LongStream seeds() {
-        String[] ends = System.getProperty("clusterjar.test.diskSeeds", Tier.select("1", "1-4", "1-40"))
-                .split("-", -1);
-        return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
+        String ranges = System.getProperty("clusterjar.test.diskSeeds", Tier.select("1", "1-4", "1-40,1061"));
+        return Stream.of(ranges.split(",", -1))
+                .map(range -> range.split("-", -1))
+                .flatMapToLong(
+                        ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])));
     }
 
     private static Random randomOf(long seed) {
@@ -266,7 +268,8 @@ class DiskSimulationTest {
                             .addCompletion(resolved ->
                                     SiteSettings.outboxLimits(resolved.config(), new QueueLimits(1_000_000, 64 << 20)));
                 });
-                SimulatedOutbox outbox = new SimulatedOutbox(site)) {
+                SimulatedOutbox outbox = new SimulatedOutbox(site);
+                NodeLogs logs = new NodeLogs(site)) {
             site.driversBackOff = true;
             outbox.stalls = false;
             DiskFaults faults = new DiskFaults(site.cluster, random);
@@ -279,6 +282,9 @@ class DiskSimulationTest {
                 clients.add(new SessionPool("machine-" + machine, site.servers(machine)));
             }
             site.awaitPlacement(3);
+            if (Boolean.getBoolean("clusterjar.test.siteLogs")) {
+                logs.start();
+            }
             describeFailure(
                     faults, site::describe, () -> runSite(faults, new DiskWorkload(faults, clients), site, outbox));
         }

@@ -6,7 +6,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Copies the nodes' log lines into the trace of a site, in virtual time. */
-final class NodeLogs extends Handler {
+final class NodeLogs extends Handler implements AutoCloseable {
     private final Logger logger = Logger.getLogger("io.clusterjar.node");
     private final Level formerLevel = logger.getLevel();
     private final SimulatedSite site;

@@ -16,6 +16,7 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final NodeSpace space;
+    private final boolean confirms;
     private BooleanSupplier deleteOptionalFile = () -> false;
 
     private boolean refused;
@@ -25,8 +26,14 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
 
     private long snapshotBytes;
 
-    public ReplicaSpace(NodeSpace space) {
+    /**
+     * Creates the rules of a replica.
+     *
+     * @param confirms true in a site, whose master can delete nothing until its replicas have the transaction before
+     */
+    public ReplicaSpace(NodeSpace space, boolean confirms) {
         this.space = space;
+        this.confirms = confirms;
     }
 
     /** Sets the action that deletes one file which the replica can do without, and returns false if there is none. */
@@ -50,7 +57,10 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
 
     @Override
     public boolean tryAdd(long bytes) {
-        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED);
+        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED)
+                || (confirms
+                        && space.level() != Level.EXHAUSTED
+                        && space.volume().freeBytes() - bytes >= space.floorBytes());
         if (!fits) {
             noteRefusal();
         }
