@@ -25,7 +25,9 @@ public final class Pauses {
         /** A master of an edge site, until all masters are ready for the snapshots of a backup. */
         BACKUP,
         /** An edge node whose data a restore replaces. */
-        RESTORE
+        RESTORE,
+        /** An edge master whose running AOF rewrite needs all the space that is left. */
+        DISK_SPACE
     }
 
     public enum Mode {

@@ -87,6 +87,7 @@ public record WriteObstacles(
     private static @Nullable String describe(Pauses.Purpose purpose) {
         return switch (purpose) {
             case CLIENT_COMMAND -> "CLIENT PAUSE";
+            case DISK_SPACE -> "an AOF rewrite on a nearly full disk";
             case FAILOVER -> "a failover";
             case MIGRATE, SLOT_HANDOFF -> "a migration of keys";
             case SHUTDOWN -> "SHUTDOWN";

@@ -556,4 +556,9 @@ final class MasterLink implements StreamHandler {
             drop(reason);
         }
     }
+
+    /** Returns true if the snapshot of this link is a later state of that replication history. */
+    boolean continues(String id, long offset) {
+        return id.equals(masterId) && masterOffset >= offset;
+    }
 }

@@ -474,7 +474,8 @@ final class ReplicaRole implements MasterLink.Owner {
                 rdb, !SnapshotLoading.swaps(config()), resync == null ? _ -> {} : resync.startComparison());
         replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (_, failure) -> {
             if (failure == null && resync != null) {
-                resync.save(onChecked);
+                resync.save(
+                        link != null && link.continues(replication.replState().id(), replication.offset()), onChecked);
             } else {
                 onChecked.accept(failure);
             }

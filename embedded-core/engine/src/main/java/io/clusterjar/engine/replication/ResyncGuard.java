@@ -12,10 +12,11 @@ public interface ResyncGuard {
     /**
      * Saves the data if the compared RDB would remove what may exist nowhere else.
      *
+     * @param continuesHistory true if the master has the history of this data, and has thus removed keys on purpose
      * @param whenSaved receives null if the load can start at once, or else the reason why it must not start. It may
      *     run before this method returns.
      */
-    void save(Consumer<@Nullable String> whenSaved);
+    void save(boolean continuesHistory, Consumer<@Nullable String> whenSaved);
 
     boolean isSaving();
 

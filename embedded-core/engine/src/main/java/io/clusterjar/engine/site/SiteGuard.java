@@ -113,7 +113,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         confirmations = new Confirmations(engine, replication, aof, master, this::hasShard);
         serving = new ServingCheck(engine.conditions(), engine.execution().pauses());
         slots = new SlotOwner(engine, cluster, copy, master);
-        host = new ElectionHost(engine, net, cluster, replication, aof, slots, copy, master);
+        host = new ElectionHost(engine, net, cluster, replication, aof, space::isNearlyFull, slots, copy, master);
         election = host.election();
         hold = election.hold();
         hold.begin();

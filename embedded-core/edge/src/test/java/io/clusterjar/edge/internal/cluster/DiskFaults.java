@@ -17,6 +17,8 @@ import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +112,13 @@ final class DiskFaults {
         active.forEach(Fault::close);
         active.clear();
         boxes.forEach(box -> box.volume().removeForeignFiles());
+    }
+
+    void fillLargestDisk() {
+        note("fill the largest disk");
+        Collections.max(boxes, Comparator.comparingLong(box -> box.volume().totalBytes()))
+                .volume()
+                .fill(0);
     }
 
     void cutAllPower() {

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -158,11 +159,58 @@ class DiskSimulationTest {
         assertThat(delivered).containsAll(workload.events).contains("last");
     }
 
+    /** Such keys take much more memory than disk, and their deletions more disk than the keys. */
+    @Tag("slow")
+    @Test
+    void shouldAcceptWritesAgainAfterManySmallDeletions() {
+        SmallVolume volume = new SmallVolume(4 << 20);
+        try (EmbeddedRedis redis = startTwoNodes(1, _ -> volume)) {
+            ClusterNode node = redis.nodes().getFirst();
+            DiskFaults faults = new DiskFaults(redis, randomOf(1));
+            faults.add(List.of(node), volume);
+            faults.configure(node, config -> config.edge(new EdgeSettings.Machine(true, null, false)));
+            faults.prepare(node).restartWithoutData();
+
+            DiskWorkload workload =
+                    new DiskWorkload(faults, List.of(new SessionPool("shop", List.of(Handles.server(node)))));
+            int batches = 0;
+            for (int refusals = 0; refusals < 5; faults.run(500)) {
+                boolean stored = workload.executeForSmallKeys("MSET", batches);
+                batches += stored ? 1 : 0;
+                refusals = stored ? 0 : refusals + 1;
+            }
+
+            node.execute("CONFIG", "SET", "rdb-key-save-delay", "20");
+
+            for (int batch = 0; batch < batches / 2; batch++) {
+                assertThat(workload.executeForSmallKeys("DEL", batch))
+                        .as("batch %d of %d; %s", batch, batches, volume)
+                        .isTrue();
+            }
+
+            faults.await(RECOVERY_MS, () -> workload.set("new") ? "" : "a write fails: " + volume);
+        }
+    }
+
     @ParameterizedTest(name = "[{index}] seed {0}")
     @MethodSource("seeds")
     void shouldRecoverAReplica(long seed) throws Exception {
         Random random = randomOf(seed);
-        SmallVolume volume = DiskFaults.newVolume(random);
+        withReplica(seed, random, DiskFaults.newVolume(random), DiskSimulationTest::runReplica);
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldFollowACentralServerThatOutgrowsItsDiskAndShrinks() throws Exception {
+        withReplica(1, randomOf(1), new SmallVolume(8 << 20), DiskSimulationTest::outgrowAndShrink);
+    }
+
+    private interface ReplicaScenario {
+        void run(DiskFaults faults, EmbeddedRedis redis, Monitor monitor);
+    }
+
+    private static void withReplica(long seed, Random random, SmallVolume volume, ReplicaScenario scenario)
+            throws Exception {
         SmallVolume large = new SmallVolume(1L << 40);
         try (EmbeddedRedis redis = startTwoNodes(seed, name -> name.equals("node-1") ? large : volume);
                 Monitor monitor = new Monitor("shop", List.of(), false)) {
@@ -190,7 +238,7 @@ class DiskSimulationTest {
                 describeFailure(
                         faults,
                         () -> monitor.health() + "\n" + String.join("\n", redis.recentEvents()),
-                        () -> runReplica(faults, redis, monitor));
+                        () -> scenario.run(faults, redis, monitor));
             }
         }
     }
@@ -206,6 +254,24 @@ class DiskSimulationTest {
         Handles.server(replica).managedNode().disk().replace("appendonlydir/appendonly.aof.manifest", new byte[1]);
         faults.prepare(replica).restart();
         recordSync(replica);
+    }
+
+    /** The replica stops at half of its disk, which leaves no room for a backup beside the next snapshot. */
+    private static void outgrowAndShrink(DiskFaults faults, EmbeddedRedis redis, Monitor monitor) {
+        ClusterNode central = redis.nodes().get(0);
+        try (LocalClient client = central.client()) {
+            for (int i = 0; i < 400; i++) {
+                client.executeBytes(Bytes.utf8("SET"), Bytes.utf8("key" + i), faults.newValue());
+                faults.run(20);
+            }
+        }
+        IntStream.range(60, 400).forEach(i -> central.execute("DEL", "key" + i));
+
+        faults.await(
+                RECOVERY_MS,
+                () -> Long.valueOf(60).equals(redis.nodes().get(1).execute("DBSIZE"))
+                        ? ""
+                        : monitor.health().toString());
     }
 
     private static void runReplica(DiskFaults faults, EmbeddedRedis redis, Monitor monitor) {
@@ -303,6 +369,13 @@ class DiskSimulationTest {
                 () -> IntStream.range(0, 3)
                         .mapToObj(machine -> reasons(site.health(machine)))
                         .collect(Collectors.joining()));
+        faults.fillLargestDisk();
+        faults.await(
+                RECOVERY_MS,
+                () -> IntStream.range(0, 5).allMatch(key -> workload.set("hot" + key))
+                        ? ""
+                        : "a full disk keeps its master");
+        faults.heal();
         faults.cutAllPower();
         faults.await(RECOVERY_MS, () -> workload.check() + outbox.findBacklog());
         assertThat(outbox.delivered()).containsAll(workload.events).doesNotHaveDuplicates();

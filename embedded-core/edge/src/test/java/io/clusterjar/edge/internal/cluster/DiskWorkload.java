@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Overwrites, adds and deletes large values, queues events, and checks that nothing acknowledged is lost. */
 final class DiskWorkload {
@@ -63,6 +65,17 @@ final class DiskWorkload {
     boolean set(String key) {
         byte[] value = faults.newValue();
         return write(key, Bytes.text(value).hashCode(), Bytes.utf8("SET"), Bytes.utf8(key), value);
+    }
+
+    /** Sends {@code MSET} or {@code DEL} for a batch of 500 short keys, which {@link #check} ignores. */
+    boolean executeForSmallKeys(String name, int batch) {
+        Stream<String> words = IntStream.range(500 * batch, 500 * (batch + 1))
+                .boxed()
+                .flatMap(key -> name.equals("DEL") ? Stream.of("sensor:" + key) : Stream.of("sensor:" + key, "v"));
+        return call(
+                        OPTIONS.withTimeout(Duration.ofSeconds(30)),
+                        Stream.concat(Stream.of(name), words).map(Bytes::utf8).toArray(byte[][]::new))
+                != null;
     }
 
     private boolean delete(String key) {

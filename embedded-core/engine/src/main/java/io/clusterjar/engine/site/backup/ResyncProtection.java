@@ -63,8 +63,9 @@ public final class ResyncProtection implements ResyncGuard {
     }
 
     @Override
-    public void save(Consumer<@Nullable String> whenSaved) {
-        if (!removesValuableData() || isSaved()) {
+    public void save(boolean continuesHistory, Consumer<@Nullable String> whenSaved) {
+        boolean isOptional = continuesHistory && !ownWrites.exist(); // the stream would have removed those keys too
+        if (!removesValuableData() || isSaved() || (isOptional && space.missingForBackup() > 0)) {
             whenSaved.accept(null);
             return;
         }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects an {@link Election} to the network, and publishes its results in gossip. Confined to the node's thread. */
@@ -42,6 +43,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
     private final ClusterAgent cluster;
     private final Replication replication;
     private final AppendOnlyFile aof;
+    private final BooleanSupplier isDiskFull;
     private final SlotOwner slots;
     private final Election election;
     private final Map<String, PollLink> links = new HashMap<>();
@@ -56,6 +58,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
             ClusterAgent cluster,
             Replication replication,
             AppendOnlyFile aof,
+            BooleanSupplier isDiskFull,
             SlotOwner slots,
             Copy copy,
             MasterRules master) {
@@ -65,6 +68,7 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
         this.cluster = cluster;
         this.replication = replication;
         this.aof = aof;
+        this.isDiskFull = isDiskFull;
         this.slots = slots;
         election = new Election(copy, master, this);
     }
@@ -145,7 +149,10 @@ public final class ElectionHost implements ElectionPorts, PollLink.Receiver {
 
     @Override
     public boolean cannotStore() {
-        return aof.failure() != null || aof.pendingSyncMs() >= HUNG_FSYNC_MS || engine.isHeapFull();
+        return aof.failure() != null
+                || aof.pendingSyncMs() >= HUNG_FSYNC_MS
+                || engine.isHeapFull()
+                || isDiskFull.getAsBoolean();
     }
 
     @Override

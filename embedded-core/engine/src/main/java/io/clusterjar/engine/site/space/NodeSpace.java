@@ -2,6 +2,7 @@ package io.clusterjar.engine.site.space;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.aof.RewritePolicy;
 import io.clusterjar.engine.port.disk.Disk;
@@ -24,7 +25,7 @@ public final class NodeSpace implements RewritePolicy {
 
     private static final long MAX_BACKOFF_MS = 15_000;
 
-    /** The pause after a rewrite that has not fitted, unless the next one certainly fits. */
+    /** The pause after a rewrite that has not fitted, unless the data or the free space changes. */
     private static final long BLIND_RETRY_MS = 600_000;
 
     private final Engine engine;
@@ -68,6 +69,9 @@ public final class NodeSpace implements RewritePolicy {
     private long checkedMs;
     private boolean wantsExactSize;
     private boolean checkPending;
+    private boolean isMeasured;
+    private boolean pausesWrites;
+    private long freeAtFailureBytes;
     private long blindRetryAtMs = Long.MIN_VALUE;
 
     /** The files that the node has set aside as damaged. */
@@ -94,6 +98,7 @@ public final class NodeSpace implements RewritePolicy {
         if (engine.role().isLoading()) {
             return;
         }
+        isMeasured = true;
         volume = disk.volume(engine.env().config().text(ConfigKey.APPENDDIRNAME));
         long memory = memoryBytes();
         memoryOfBase = memoryOfBase < 0 ? memory : memoryOfBase;
@@ -125,6 +130,9 @@ public final class NodeSpace implements RewritePolicy {
 
     /** Returns the level of the disk, which can be a second old. */
     public Level level() {
+        if (!isMeasured) {
+            measure();
+        }
         return level;
     }
 
@@ -197,6 +205,7 @@ public final class NodeSpace implements RewritePolicy {
     public boolean isDue() {
         checkPending = false;
         measure();
+        updatePause();
         if (level != Level.ENOUGH && !expectsRewrite() && damaged.deleteOne(false)) {
             measure();
         }
@@ -206,10 +215,14 @@ public final class NodeSpace implements RewritePolicy {
     @Override
     public boolean onFlushed() {
         long addedBytes = aof.lengthBytes() - measuredAofBytes;
+        if (volume.totalBytes() > 0 && Math.abs(addedBytes) >= unitBytes() / 8) {
+            measure();
+        }
+        if (pausesWrites != needsPause()) {
+            engine.env().timers().after(0, this::updatePause);
+        }
         if (addedBytes == 0 || volume.totalBytes() == 0) {
             return false;
-        } else if (Math.abs(addedBytes) >= unitBytes() / 8) {
-            measure();
         }
         boolean asks = !checkPending && !aof.isRewriting() && engine.env().monotonicMs() != checkedMs && needsRewrite();
         checkPending |= asks;
@@ -217,10 +230,27 @@ public final class NodeSpace implements RewritePolicy {
         return asks;
     }
 
-    /** The bound can be far too high, so a rewrite that may not fit is tried too. */
+    /** Deletions extend the AOF too. They wait before they take the space of the rewrite that will free theirs. */
+    private boolean needsPause() {
+        return level == Level.EXHAUSTED && aof.isRewriting() && !engine.role().isReplica();
+    }
+
+    private void updatePause() {
+        boolean paused = pausesWrites;
+        pausesWrites = needsPause();
+        if (pausesWrites && !paused) {
+            engine.execution().pauses().begin(Pauses.Purpose.DISK_SPACE, Long.MAX_VALUE, Pauses.Mode.WRITE);
+        } else if (paused && !pausesWrites) {
+            engine.execution().pauses().end(Pauses.Purpose.DISK_SPACE);
+        }
+    }
+
+    /** The bound can be far too high, so a rewrite that may not fit is tried too, and again with less data or more space. */
     @Override
     public boolean permitsAttempt() {
-        return engine.env().monotonicMs() >= blindRetryAtMs || volume.freeBytes() >= nextBaseBytes + floorBytes();
+        return engine.env().monotonicMs() >= blindRetryAtMs
+                || memoryBytes() < memoryAtStart
+                || volume.freeBytes() >= Math.min(nextBaseBytes, freeAtFailureBytes) + floorBytes();
     }
 
     @Override
@@ -260,6 +290,7 @@ public final class NodeSpace implements RewritePolicy {
             storedBytes = 0;
         } else {
             blindRetryAtMs = engine.env().monotonicMs() + BLIND_RETRY_MS;
+            freeAtFailureBytes = volume.freeBytes();
         }
     }
 

@@ -99,7 +99,7 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
             if (space.spareAfterReplacement(lengthBytes) < minBytes
                     || (space.spareBytes() + space.nextBaseBytes() < lengthBytes
                             && space.volume().freeBytes() < 2 * space.floorBytes())) {
-                throw refuse("the disk is too small for the master's data and a rewrite of the AOF");
+                throw refuse("the disk has no room for the master's data and a rewrite of the AOF");
             }
         });
     }
