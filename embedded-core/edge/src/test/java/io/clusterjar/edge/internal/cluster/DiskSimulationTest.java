@@ -159,11 +159,11 @@ class DiskSimulationTest {
         assertThat(delivered).containsAll(workload.events).contains("last");
     }
 
-    /** Such keys take much more memory than disk, and their deletions more disk than the keys. */
+    /** Such keys take much more memory than disk, so only an attempt shows that a rewrite fits. */
     @Tag("slow")
     @Test
     void shouldAcceptWritesAgainAfterManySmallDeletions() {
-        SmallVolume volume = new SmallVolume(4 << 20);
+        SmallVolume volume = new SmallVolume(2 << 20);
         try (EmbeddedRedis redis = startTwoNodes(1, _ -> volume)) {
             ClusterNode node = redis.nodes().getFirst();
             DiskFaults faults = new DiskFaults(redis, randomOf(1));
@@ -180,12 +180,13 @@ class DiskSimulationTest {
                 refusals = stored ? 0 : refusals + 1;
             }
 
-            node.execute("CONFIG", "SET", "rdb-key-save-delay", "20");
+            volume.fill(850 << 10); // the first rewrite no longer fits
 
-            for (int batch = 0; batch < batches / 2; batch++) {
+            for (int batch = 0; batch < batches * 3 / 5; batch++) {
                 assertThat(workload.executeForSmallKeys("DEL", batch))
                         .as("batch %d of %d; %s", batch, batches, volume)
                         .isTrue();
+                faults.run(2);
             }
 
             faults.await(RECOVERY_MS, () -> workload.set("new") ? "" : "a write fails: " + volume);

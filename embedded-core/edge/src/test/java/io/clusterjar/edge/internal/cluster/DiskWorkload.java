@@ -71,7 +71,9 @@ final class DiskWorkload {
     boolean executeForSmallKeys(String name, int batch) {
         Stream<String> words = IntStream.range(500 * batch, 500 * (batch + 1))
                 .boxed()
-                .flatMap(key -> name.equals("DEL") ? Stream.of("sensor:" + key) : Stream.of("sensor:" + key, "v"));
+                .flatMap(key -> name.equals("DEL")
+                        ? Stream.of("sensor:" + key)
+                        : Stream.of("sensor:" + key, "temperature is 21 C"));
         return call(
                         OPTIONS.withTimeout(Duration.ofSeconds(30)),
                         Stream.concat(Stream.of(name), words).map(Bytes::utf8).toArray(byte[][]::new))
