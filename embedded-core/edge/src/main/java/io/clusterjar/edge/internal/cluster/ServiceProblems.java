@@ -11,6 +11,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what affects the clients of a machine, and what no plan can repair. Each result is a reason, or null. */
@@ -81,11 +82,12 @@ final class ServiceProblems {
             if (status == null || term == null || !node.is(CopyStatus.State.ACTIVE) || !seen.ownsSlots(node.self())) {
                 continue;
             }
-            long current = term.members().stream()
-                    .filter(member ->
-                            member.equals(node.member()) || status.current().contains(member))
-                    .count();
-            if (2 * current <= copies) {
+            Predicate<String> isCurrent =
+                    member -> member.equals(node.member()) || status.current().contains(member);
+            boolean lacksFormer = !term.former().isEmpty()
+                    && 2 * term.former().stream().filter(isCurrent).count()
+                            <= term.former().size();
+            if (2 * term.members().stream().filter(isCurrent).count() <= copies || lacksFormer) {
                 return ReasonCode.WRITES_UNCONFIRMED.because("the master of " + Observation.nameOf(node.self()) + " at "
                         + node.address() + " cannot confirm writes, because no majority of its copies is current");
             }

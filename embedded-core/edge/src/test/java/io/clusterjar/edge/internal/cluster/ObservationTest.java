@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.rules.Ballot;
+import io.clusterjar.engine.site.rules.CopyPosition;
+import io.clusterjar.engine.site.rules.CopyStatus;
 import io.clusterjar.engine.site.rules.Term;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
@@ -48,6 +50,29 @@ class ObservationTest {
     @Test
     void shouldCountUnreachableMembersAsLostWhenTheirLossIsAccepted() {
         assertThat(observe("a--").withoutTheRest().lostMembers(term("abc"))).containsExactly("b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, true", "c, false"})
+    void shouldNeedAMajorityOfTheFormerMembersToConfirmDuringAChange(String former, boolean confirms) {
+        Term changing = new Term(Ballot.NONE, Ballot.NONE, IDS, List.of("a", former));
+        CopyStatus status = new CopyStatus(
+                CopyStatus.State.ACTIVE,
+                Ballot.NONE,
+                Ballot.NONE,
+                new CopyPosition(changing, 0),
+                List.of(),
+                List.of("b"),
+                List.of("b"),
+                false,
+                0);
+        Address address = new Address("a", 1);
+        NodeReport master =
+                new NodeReport(address, ClusterNodesEntry.parseAll(address, view("a", "abc")), true, 0, 0, status);
+        Observation seen =
+                new Observation(List.of(Peer.at(address, 1, Peer.State.ACTIVE)), List.of(master), List.of(), false);
+
+        assertThat(ServiceProblems.unconfirmedShard(seen, 3) == null).isEqualTo(confirms);
     }
 
     private static Term term(String members) {

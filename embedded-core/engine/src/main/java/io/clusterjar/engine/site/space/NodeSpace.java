@@ -114,7 +114,7 @@ public final class NodeSpace implements RewritePolicy {
         level = Level.of(spareBytes, volume);
     }
 
-    private long memoryBytes() {
+    long memoryBytes() {
         return engine.usedMemory().keyspaceBytes() + engine.usedMemory().functionBytes();
     }
 
@@ -171,6 +171,11 @@ public final class NodeSpace implements RewritePolicy {
 
     boolean deleteDamagedCopyForSnapshot() {
         return damaged.deleteOne(true);
+    }
+
+    /** Like {@link #spareAfterReplacement}, without any claim. */
+    long freeAfterReplacement(long bytes) {
+        return volume.freeBytes() + temporaryBytes + storedBytes - bytes;
     }
 
     void onSnapshotLoaded(long lengthBytes) {

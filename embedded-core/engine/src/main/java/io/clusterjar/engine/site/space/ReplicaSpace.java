@@ -25,6 +25,7 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     private long highestRefusedBytes = NEVER;
 
     private long snapshotBytes;
+    private long memoryAtSync = NEVER;
 
     /**
      * Creates the rules of a replica.
@@ -52,19 +53,36 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     public boolean isLacking() {
         refused = refused && space.spareBytes() < highestRefusedBytes + space.unitBytes() / 4;
 
-        return refused || space.level() == Level.EXHAUSTED;
+        return refused || (space.level() == Level.EXHAUSTED && !mayOverdraw(0));
     }
 
     @Override
     public boolean tryAdd(long bytes) {
-        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED)
-                || (confirms
-                        && space.level() != Level.EXHAUSTED
-                        && space.volume().freeBytes() - bytes >= space.floorBytes());
+        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED) || mayOverdraw(bytes);
         if (!fits) {
             noteRefusal();
         }
         return fits;
+    }
+
+    /**
+     * A site's copy can be needed to confirm the deletions that free its disk. It therefore uses the claims of the
+     * machine's other nodes while its own resync would still fit, and all free space while its data does not grow.
+     */
+    private boolean mayOverdraw(long bytes) {
+        long leftBytes = space.volume().freeBytes() - bytes - space.floorBytes();
+        return confirms
+                && leftBytes >= 0
+                && (space.level() != Level.EXHAUSTED
+                        || leftBytes >= 2 * space.nextBaseBytes()
+                        || space.memoryBytes() <= memoryAtSync + space.floorBytes());
+    }
+
+    /** What remains beside that data must hold a backup of it, or in a site the next resync. */
+    private boolean hasRoomFor(long lengthBytes) {
+        return space.spareAfterReplacement(lengthBytes)
+                        >= Level.EXHAUSTED.limitBytes(space.volume()) + space.floorBytes()
+                || (confirms && space.freeAfterReplacement(lengthBytes) >= lengthBytes + space.unitBytes());
     }
 
     @Override
@@ -87,16 +105,14 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
         snapshotBytes = 0;
         return space.newTemporary(lengthBytes -> {
             snapshotBytes = lengthBytes;
-            // What remains must hold a backup of that data, if the master later loses it.
-            long minBytes = Level.EXHAUSTED.limitBytes(space.volume()) + space.floorBytes();
-            while (space.spareAfterReplacement(lengthBytes) < minBytes
-                    || space.volume().freeBytes() < 2 * space.floorBytes()) {
+
+            while (!hasRoomFor(lengthBytes) || space.volume().freeBytes() < 2 * space.floorBytes()) {
                 if (!space.deleteDamagedCopyForSnapshot() && !deleteOptionalFile.getAsBoolean()) {
                     break;
                 }
                 space.measure();
             }
-            if (space.spareAfterReplacement(lengthBytes) < minBytes
+            if (!hasRoomFor(lengthBytes)
                     || (space.spareBytes() + space.nextBaseBytes() < lengthBytes
                             && space.volume().freeBytes() < 2 * space.floorBytes())) {
                 throw refuse("the disk has no room for the master's data and a rewrite of the AOF");
@@ -136,6 +152,7 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
 
     @Override
     public void onSynchronised() {
+        memoryAtSync = space.memoryBytes();
         refused = false;
         highestRefusedBytes = NEVER;
     }
