@@ -155,7 +155,10 @@ class EdgeBackupCommandTest {
         assertThat(backUp(MODULE_DATA, "--portable")).contains(commands.toString());
         assertThat(commands).hasContent("""
                 FT.CREATE items PREFIX 1 item: SCHEMA name TEXT
-                TS.CREATERULE {t}source {t}sums AGGREGATION sum 10 0""");
+                TS.DEL {t}source 1 1
+                TS.CREATERULE {t}source {t}sums AGGREGATION sum 10 0
+                TS.ADD {t}source 1 2 ON_DUPLICATE FIRST
+                TS.ADD {t}source 1 2 ON_DUPLICATE FIRST""");
         try (EdgeRedis target = options("target").start()) {
             assertThat(restore(target).succeeds()).contains("Replay " + commands);
         }
