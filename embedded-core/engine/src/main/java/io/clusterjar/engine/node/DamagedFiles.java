@@ -72,16 +72,17 @@ public final class DamagedFiles {
      * @param isReceiving true if a master is sending its data. Otherwise the node must have recovered already
      */
     boolean deleteOneCopy(boolean isReceiving, NodeLog log) {
+        if (config.edge().siteCopies() > 0) {
+            return false; // after an accepted loss, a set can be the only copy of its shard
+        }
         try {
             List<String> files = disk.list();
-            boolean inSite = config.edge().siteCopies() > 0;
-            boolean hasRecovered =
-                    inSite ? !files.contains(DamageMarker.NAME) : files.contains(FormerMasterEvents.SYNC_FILE);
+
+            boolean hasRecovered = files.contains(FormerMasterEvents.SYNC_FILE);
             for (int number : numbers()) {
                 String set = PREFIX + number;
-                boolean isCopy = inSite
-                        || (files.contains(nameIn(set, FormerMasterEvents.SYNC_FILE))
-                                && !files.contains(nameIn(set, ResyncBackupFile.OWN_WRITES)));
+                boolean isCopy = files.contains(nameIn(set, FormerMasterEvents.SYNC_FILE))
+                        && !files.contains(nameIn(set, ResyncBackupFile.OWN_WRITES));
                 List<String> aof = files.stream()
                         .filter(file -> file.startsWith(nameIn(set, aofPrefix)))
                         .toList();
