@@ -1,8 +1,11 @@
 package io.clusterjar;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +138,21 @@ class OutsideNodesTest {
             master.crash();
             assertThat(local.lostWrites()).isEmpty();
             assertThat(local.lostWrites().isComplete()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldNotBeReplicatedWhileAnOutsideReplicaSynchronises() throws IOException {
+        try (EmbeddedCluster local = member();
+                Socket replica = new Socket("127.0.0.1", local.node(0).port())) {
+            replica.getOutputStream().write("REPLCONF capa eof\r\n".getBytes(UTF_8));
+            assertThat(replica.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("+OK\r\n");
+            replica.getOutputStream().write("PSYNC ? -1\r\n".getBytes(UTF_8));
+            local.await()
+                    .untilAsserted(() -> assertThat((String) local.node(0).execute("INFO", "replication"))
+                            .contains("state=online"));
+
+            assertThat(local.isReplicated()).isFalse();
         }
     }
 

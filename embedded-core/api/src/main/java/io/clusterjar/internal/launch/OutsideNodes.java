@@ -52,7 +52,7 @@ public final class OutsideNodes {
         long suspected = known.stream()
                 .filter(peer -> peer.hasFlag(NodeFlag.PFAIL | NodeFlag.FAIL))
                 .count();
-        int linked = master.inspector().externalReplicas(0); // a new replica connects before gossip reports its role
+        int linked = master.inspector().externalReplicas(); // a new replica connects before gossip reports its role
         return master.inspector().externalReplicas(master.view().offset())
                 >= Math.max(known.size(), linked) - suspected;
     }

@@ -70,6 +70,11 @@ public final class NodeInspector {
         return replication.unflushedBytes();
     }
 
+    /** Returns the number of replicas behind real sockets, including those that are synchronising. */
+    public int externalReplicas() {
+        return replication.externalReplicas();
+    }
+
     /** Returns the number of replicas behind real sockets that have acknowledged an offset. */
     public int externalReplicas(long offset) {
         return replication.externalReplicas(offset);

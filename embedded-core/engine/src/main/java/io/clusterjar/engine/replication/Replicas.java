@@ -194,6 +194,13 @@ final class Replicas implements SnapshotWriter.IdleListener {
                 .count();
     }
 
+    /** Includes the replicas that are still synchronising. */
+    int countExternal() {
+        return (int) links.stream()
+                .filter(link -> link.stream().isExternal() && !link.rdbOnly())
+                .count();
+    }
+
     int countFsynced(long offset) {
         int count = 0;
         for (ReplicaLink link : links) {

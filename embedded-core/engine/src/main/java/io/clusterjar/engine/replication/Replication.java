@@ -413,6 +413,10 @@ public final class Replication
         return replState.offset();
     }
 
+    public int externalReplicas() {
+        return replicas().countExternal();
+    }
+
     public int externalReplicas(long ackedOffset) {
         return replicas().countExternalAcked(ackedOffset);
     }
