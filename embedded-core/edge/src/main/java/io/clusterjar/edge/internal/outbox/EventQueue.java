@@ -175,14 +175,6 @@ final class EventQueue implements AutoCloseable {
         return lengthBytes;
     }
 
-    /** Appends an event, and returns when it is on disk. Throws as {@link #addAll} reports. */
-    void add(List<byte[]> fields) {
-        RuntimeException failure = addAll(List.of(fields)).get(0);
-        if (failure != null) {
-            throw failure;
-        }
-    }
-
     /**
      * Appends events with one fsync, and returns the failures by the index of their event. An event with an {@link
      * UncheckedIOException} may have been stored.
@@ -371,6 +363,9 @@ final class EventQueue implements AutoCloseable {
             stale = true;
             throw new ClusterjarException(
                     "The storage of the outbox for " + settings.stream() + " failed: " + e.getMessage(), e);
+        } catch (Error e) {
+            stale = true;
+            throw e;
         }
     }
 

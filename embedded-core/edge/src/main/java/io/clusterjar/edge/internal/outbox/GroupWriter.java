@@ -33,7 +33,7 @@ final class GroupWriter implements AutoCloseable {
         thread = monitor.newThread("clusterjar-outbox-writer", this::run);
     }
 
-    /** Appends an event as {@link EventQueue#add} does. */
+    /** Appends an event, and returns when it is on disk. Throws as {@link EventQueue#addAll} reports. */
     void add(List<byte[]> fields) {
         Addition addition = new Addition(fields, new CompletableFuture<>());
         synchronized (this) {
@@ -58,7 +58,7 @@ final class GroupWriter implements AutoCloseable {
                 for (int i = 0; i < group.size(); i++) {
                     group.get(i).outcome().complete(Optional.ofNullable(failures.get(i)));
                 }
-            } catch (OutOfMemoryError | LinkageError e) {
+            } catch (Error e) { // the end of this thread would leave all callers waiting
                 thread.onHandled(e);
                 var unknown = new UncheckedIOException(e + ". The event may still be delivered", new IOException(e));
                 group.forEach(addition -> addition.outcome().complete(Optional.of(unknown)));

@@ -13,6 +13,7 @@ import io.clusterjar.testing.endurance.BrokenPeer;
 import io.clusterjar.testing.endurance.BrokenPeer.Failure;
 import io.clusterjar.testing.endurance.Endurance;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,7 @@ class OutboxEnduranceTest {
         EventQueue queue =
                 new EventQueue(machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor())), settings);
         queue.open();
-        queue.add(EventQueue.words("sale", "1"));
+        assertThat(queue.addAll(List.of(EventQueue.words("sale", "1")))).isEmpty();
         CentralStream central = new CentralStream(settings, new CentralNodes(settings), machine.names());
         Delivery delivery =
                 new QueueDelivery(queue, MemoryLogs.create(() -> 0), central, 0, () -> 0, warning -> {}, () -> {});

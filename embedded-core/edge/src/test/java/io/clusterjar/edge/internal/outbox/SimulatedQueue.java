@@ -6,7 +6,6 @@ import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.deployment.Server;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,12 +27,7 @@ public final class SimulatedQueue implements EventQueue.Storage, AutoCloseable {
 
     /** Returns true if the event was acknowledged. */
     public boolean add(String id, byte[] padding) {
-        try {
-            queue.add(List.of(Bytes.utf8(id), padding));
-            return true;
-        } catch (ClusterjarException | UncheckedIOException refusedOrUnknown) {
-            return false;
-        }
+        return queue.addAll(List.of(List.of(Bytes.utf8(id), padding))).isEmpty();
     }
 
     /** Passes on the IDs of one batch of each queue, and removes them. Returns true if both were empty. */
