@@ -37,7 +37,7 @@ class SourceFileLengthTest {
             Map.entry("ListValue.java", "One data structure: a linked list of listpacks"),
             Map.entry("Connection.java", "Input and output state of one client"),
             Map.entry("Replication.java", "State shared by masters and replicas, and role changes"),
-            Map.entry("AppendOnlyFile.java", "One state machine: AOF start, append and rewrite"),
+            Map.entry("AppendOnlyFile.java", "One state machine: AOF start, append and the schedule of rewrites"),
             Map.entry("AofSyncer.java", "One state machine: synced and awaited offsets"),
             Map.entry("SiteGuard.java", "One interface: a site's implementation of ReplicationGuard"),
             Map.entry("FileDisk.java", "One interface: the operating system's implementation of Disk"),

@@ -32,10 +32,8 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.recording.Position;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +42,7 @@ import org.jspecify.annotations.Nullable;
  * A node's AOF. It is loaded at start-up, written at the end of each event-loop iteration, and rewritten in the
  * background on request or when it has grown. On a replica it records the master's stream.
  *
- * <p>A rewrite starts a new incremental file at the instant of the new base's snapshot. Once the base is durable, the
- * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
+ * <p>{@link AofRewriter} performs the rewrites that this class schedules. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
  * only after it. Confined to the node's thread.
  */
 public final class AppendOnlyFile
@@ -56,7 +53,7 @@ public final class AppendOnlyFile
     /** Beyond this, the writes that wait for the next incremental file make the node's thread create it. */
     private static final int MAX_HELD_BYTES = 4 << 20;
 
-    private enum State {
+    enum State {
         OFF,
         /** The first base is being written, so there is no loadable AOF yet. */
         WAIT_REWRITE,
@@ -79,35 +76,23 @@ public final class AppendOnlyFile
     private final AofFormat format;
     private final AofWriter writer;
     private final AofSyncer syncer;
+    private final AofRewriter rewriter;
     private final FsyncListener onFsynced;
     private final RewriteBackoff backoff = new RewriteBackoff();
 
     private State state = State.OFF;
     private boolean started;
-    private @Nullable AofBaseWriter base;
     private RewritePolicy policy = RewritePolicy.REDIS;
-
-    /** The step of the running rewrite that waits for fsyncs, or null. */
-    private @Nullable AofFileChange change;
-
-    private long changeSinceMs;
-
-    /** Continues a rewrite whose base was ready before its incremental file. */
-    private @Nullable Runnable afterSwitch;
 
     private boolean scheduled;
     private boolean lastFailed;
     private long nextDiskWarningMs = Long.MIN_VALUE;
-    private long lastSeconds = -1;
-    private long rewriteCount;
     /** The total length of the files that precede the open one. */
     private long closedBytes;
     /** The total length after the last rewrite. */
     private long rewrittenBytes;
 
     private long baseBytes;
-    /** The data in the base that is being written. */
-    private Position basePosition = Position.EMPTY;
 
     private @Nullable RdbInfo replicationInfo;
 
@@ -158,6 +143,7 @@ public final class AppendOnlyFile
                 this,
                 onFsynced);
         syncer = writer.syncer();
+        rewriter = new AofRewriter(env, dataset, snapshotWriter, files, format, writer, this);
         dataset.propagation().add(this);
         commands.addOnFirstUse(this, "server");
         conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this, writer, format));
@@ -238,7 +224,7 @@ public final class AppendOnlyFile
 
     /** Returns the position of the next command, or null if the AOF is off or cannot be written. */
     public @Nullable AofPosition position() {
-        finishSwitch();
+        rewriter.finishSwitch();
         long offsetBytes = state == State.ON ? writer.markPosition() : AofWriter.NO_POSITION;
         return offsetBytes == AofWriter.NO_POSITION
                 ? null
@@ -356,23 +342,13 @@ public final class AppendOnlyFile
      * restart would load the state from before the AOF was enabled.
      */
     public void writeFirstBase() {
-        finishChange();
+        rewriter.finishChange();
         if (canShutDown() || role.isLoading()) {
             return;
         }
-        cancelRewrite();
+        rewriter.cancel();
         scheduled = false;
-        AofBaseWriter first = new AofBaseWriter(env, dataset, snapshotWriter, files);
-        try {
-            writer.close();
-            writer.open(files.createUnlistedIncrement(writer.firstBytes()));
-            basePosition = dataset.history().position();
-            first.writeBlocking();
-        } catch (UncheckedIOException e) {
-            onRewriteFailed(e);
-            return;
-        }
-        onBaseWritten(first, null, false);
+        rewriter.writeFirstBase();
     }
 
     /**
@@ -380,7 +356,7 @@ public final class AppendOnlyFile
      * does not know that state and leaves the existing record in place.
      */
     public void flushAndSync(RdbInfo replicationInfo) {
-        finishChange();
+        rewriter.finishChange();
         writer.flushAndSync(role.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
         recordWritten(role.replicationOffset());
     }
@@ -397,11 +373,11 @@ public final class AppendOnlyFile
     }
 
     private void stop() {
-        finishChange();
+        rewriter.finishChange();
         boolean wasOn = state == State.ON;
         state = State.OFF;
         scheduled = false;
-        cancelRewrite();
+        rewriter.cancel();
         writer.flushAndSync();
         if (wasOn && writer.bufferedBytes() == 0) {
             dataset.history().onAofWritten(role.replicationOffset());
@@ -423,8 +399,7 @@ public final class AppendOnlyFile
         replicationInfo = null;
         format.reset();
         lastFailed = false;
-        lastSeconds = -1;
-        rewriteCount = 0;
+        rewriter.resetStatistics();
         backoff.reset();
     }
 
@@ -447,7 +422,7 @@ public final class AppendOnlyFile
 
     /** Turns the AOF on for existing data. Returns false on failure. */
     private boolean enable() {
-        cancelRewrite(); // a rewrite requested while the AOF was off has no incremental file
+        rewriter.cancel(); // a rewrite requested while the AOF was off has no incremental file
         try {
             files.readManifest();
         } catch (CorruptAofException | UncheckedIOException e) {
@@ -473,7 +448,7 @@ public final class AppendOnlyFile
 
     /** Like {@link #reload()}, within another memory budget. */
     public boolean reload(Memory memory) {
-        finishChange();
+        rewriter.finishChange();
         writer.flushAndSync();
         dataset.clear();
         AofFiles found = new AofFiles(disk, config, format);
@@ -491,15 +466,7 @@ public final class AppendOnlyFile
 
     /** Removes the changes that were not propagated from the memory. Returns false if the files lack other writes. */
     public boolean discardUnpropagated() {
-        finishChange();
-        AofBaseWriter running = base;
-        if (running != null) { // its snapshot precedes those changes
-            Throwable failure = running.finish();
-            finishChange();
-            if (base == running) {
-                onBaseWritten(running, failure, false);
-            }
-        }
+        rewriter.finishNow(); // its snapshot precedes those changes
         writer.flushAndSync();
         // The data has fitted before, and the budget still counts it.
         return state == State.ON && writer.bufferedBytes() == 0 && reload(Memory.UNLIMITED);
@@ -553,9 +520,9 @@ public final class AppendOnlyFile
     @Override
     public void onDataDiscarded() {
         if (state != State.OFF && format.hasPosition()) {
-            finishChange();
+            rewriter.finishChange();
             writer.close();
-            cancelRewrite();
+            rewriter.cancel();
             scheduled = false;
             state = State.WAIT_DATA;
         }
@@ -565,7 +532,7 @@ public final class AppendOnlyFile
     @Override
     public void onUnpropagatedChange() {
         if (state != State.OFF) {
-            cancelRewrite();
+            rewriter.cancel();
             writer.close();
             state = State.WAIT_REWRITE;
             scheduleRewrite();
@@ -575,7 +542,7 @@ public final class AppendOnlyFile
     @Override
     public void endIteration() {
         if (syncer.isAlways() || writer.bufferedBytes() > MAX_HELD_BYTES) {
-            finishSwitch();
+            rewriter.finishSwitch();
         }
         writer.flush();
         if (policy.onFlushed()) {
@@ -593,7 +560,7 @@ public final class AppendOnlyFile
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     public void ensureDurable() {
         if (syncer.isAlways()) {
-            finishSwitch();
+            rewriter.finishSwitch();
         }
         writer.ensureDurable();
         recordWritten(syncer.fsyncedOffset());
@@ -611,7 +578,7 @@ public final class AppendOnlyFile
 
     /** Makes the current stamp and all earlier writes durable. Returns false if that is not possible now. */
     public boolean syncStamp() {
-        finishSwitch();
+        rewriter.finishSwitch();
         return state == State.ON && writer.syncStamp();
     }
 
@@ -655,7 +622,7 @@ public final class AppendOnlyFile
     }
 
     public boolean isRewriting() {
-        return base != null;
+        return rewriter.isRunning();
     }
 
     /**
@@ -704,166 +671,29 @@ public final class AppendOnlyFile
     /** Starts a rewrite. Returns false if it cannot be started. */
     boolean rewrite() {
         scheduled = false;
-        if (state == State.ON && switchesInBackground()) {
-            writer.hold();
-            switchFile(startBase());
-            return true;
-        } else if (state == State.ON && !writer.finish()) {
-            onRewriteFailed(Disk.failure("cannot fsync the previous AOF file"));
-            return false;
-        }
-        try {
-            if (state == State.OFF) {
-                files.readManifest(); // the manifest is unread, or may have changed since it was read
-            } else if (state == State.WAIT_REWRITE) {
-                writer.close();
-                writer.open(files.createUnlistedIncrement(writer.firstBytes()));
-            } else {
-                closedBytes += writer.open(files.createIncrement(writer.firstBytes()));
-            }
-        } catch (CorruptAofException | UncheckedIOException e) {
-            onRewriteFailed(e);
-            return false;
-        }
-        var _ = startBase();
-        return true;
+        return rewriter.start();
     }
 
-    private boolean switchesInBackground() {
-        return policy.avoidsBlocking() && writer.canSwitchInBackground();
+    State state() {
+        return state;
     }
 
-    private AofBaseWriter startBase() {
-        rewriteCount++;
-        env.log().progress("Background append only file rewriting started");
-        basePosition = dataset.history().position();
-        AofBaseWriter newBase = new AofBaseWriter(env, dataset, snapshotWriter, files);
-        base = newBase;
-        newBase.write(policy.onStarted(), failure -> {
-            Runnable next = () -> {
-                if (base == newBase) {
-                    onBaseWritten(newBase, failure, true);
-                }
-            };
-            if (writer.isHeld() && base == newBase) {
-                afterSwitch = next;
-            } else {
-                next.run();
-            }
-        });
-        return newBase;
+    RewritePolicy policy() {
+        return policy;
     }
 
-    /** Fsyncs the open file and lists the next one, while the writes since the snapshot wait in the buffer. */
-    private void switchFile(AofBaseWriter started) {
-        Disk.Appender open = Objects.requireNonNull(writer.file());
-        AofFileChange steps = beginChange()
-                .step(
-                        () -> {
-                            if (!syncer.syncBeforeSwitch(open)) {
-                                throw Disk.failure("cannot fsync the previous AOF file");
-                            }
-                        },
-                        next -> syncer.syncInBackground(open, next));
-        files.createIncrement(steps, format.firstBytes(true), failure -> {
-            change = null;
-            Runnable next = afterSwitch;
-            afterSwitch = null;
-            closedBytes += writer.release(failure == null ? files.openNewest() : null);
-            if (failure != null) {
-                onBaseWritten(started, failure, false);
-            } else if (next != null) {
-                next.run();
-            }
-        });
+    void onIncrementClosed(long lengthBytes) {
+        closedBytes += lengthBytes;
     }
 
-    private AofFileChange beginChange() {
-        change = files.newChange();
-        changeSinceMs = env.monotonicMs();
-        return change;
-    }
-
-    /** Lets the writer continue now, for a caller that cannot wait. */
-    private void finishSwitch() {
-        if (change != null && writer.isHeld()) {
-            change.finishNow();
-        }
-    }
-
-    private void finishChange() {
-        while (change != null) {
-            change.finishNow();
-        }
-    }
-
-    private void onBaseWritten(AofBaseWriter written, @Nullable Throwable failure, boolean mayWait) {
-        lastSeconds = written.elapsedSeconds();
-        if (failure != null) {
-            onBaseFailed(written, failure);
-            return;
-        }
-        long lengthBytes = written.close();
-        boolean unlisted = state == State.WAIT_REWRITE;
-        if (mayWait && switchesInBackground()) {
-            files.installBase(beginChange(), written.isRdb(), unlisted, notInstalled -> {
-                change = null;
-                if (notInstalled != null) {
-                    onBaseFailed(written, notInstalled);
-                    return;
-                }
-                onBaseInstalled(lengthBytes);
-                files.removeHistory(beginChange(), notRemoved -> {
-                    change = null;
-                    onRewriteSucceeded(written, notRemoved);
-                });
-            });
-            return;
-        }
-        try {
-            files.installBase(written.isRdb(), unlisted, state == State.OFF ? 0 : 1);
-        } catch (UncheckedIOException e) {
-            onBaseFailed(written, e);
-            return;
-        }
-        onBaseInstalled(lengthBytes);
-        UncheckedIOException notRemoved = null;
-        try {
-            files.removeHistory();
-        } catch (UncheckedIOException e) {
-            notRemoved = e;
-        }
-        onRewriteSucceeded(written, notRemoved);
-    }
-
-    private void onBaseFailed(AofBaseWriter written, Throwable failure) {
-        written.discard();
-        try {
-            files.removeUnlistedBase();
-        } catch (UncheckedIOException e) {
-            env.log().warning("Cannot look for an unused base file: " + e.getMessage());
-        }
-        base = null;
-        onRewriteFailed(failure);
-    }
-
-    private void onBaseInstalled(long lengthBytes) {
-        dataset.history().onAofRewritten(basePosition, state == State.ON);
-        writer.onRewriteEnded(true);
+    void onBaseInstalled(long lengthBytes) {
         baseBytes = lengthBytes;
         closedBytes = lengthBytes;
         rewrittenBytes = lengthBytes + writer.writtenBytes();
         policy.onSucceeded();
     }
 
-    private void onRewriteSucceeded(AofBaseWriter written, @Nullable Throwable notRemoved) {
-        base = null;
-        written.releaseSpace();
-        if (notRemoved != null) {
-            env.log().warning("Cannot remove the old AOF files after the rewrite: " + notRemoved.getMessage());
-        }
-        env.log().progress("Background AOF rewrite terminated with success");
-        env.log().progress("Background AOF rewrite finished successfully");
+    void onRewriteSucceeded() {
         lastFailed = false;
         backoff.reset();
         if (state == State.WAIT_REWRITE) {
@@ -872,7 +702,7 @@ public final class AppendOnlyFile
         }
     }
 
-    private void onRewriteFailed(Throwable failure) {
+    void onRewriteFailed(Throwable failure) {
         env.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
         lastFailed = true;
         backoff.onFailure(env.monotonicMs(), policy.maxBackoffMs());
@@ -881,17 +711,6 @@ public final class AppendOnlyFile
         if (state == State.WAIT_REWRITE) {
             writer.close(); // the incremental file is useless without a base
             scheduled = true;
-        }
-    }
-
-    private void cancelRewrite() {
-        finishChange();
-        AofBaseWriter cancelled = base;
-        base = null;
-        if (cancelled != null) {
-            lastSeconds = cancelled.elapsedSeconds();
-            cancelled.discard();
-            writer.onRewriteEnded(false);
         }
     }
 
@@ -907,7 +726,7 @@ public final class AppendOnlyFile
     private void rewriteIfDue() {
         if (!shouldAutoRewrite()) {
             return;
-        } else if (switchesInBackground()) {
+        } else if (rewriter.switchesInBackground()) {
             rewrite();
         } else {
             syncer.prepareToFinish(() -> {
@@ -957,7 +776,7 @@ public final class AppendOnlyFile
 
     /** Returns the time for which the oldest background fsync has been running, or 0. */
     public long pendingSyncMs() {
-        return Math.max(syncer.pendingSyncMs(), change == null ? 0 : env.monotonicMs() - changeSinceMs);
+        return Math.max(syncer.pendingSyncMs(), rewriter.pendingSyncMs());
     }
 
     /** Returns true if the AOF is on and its last rewrite failed. */
@@ -978,15 +797,14 @@ public final class AppendOnlyFile
     /** Writes the {@code Persistence} section of {@code INFO}. */
     @Override
     public void writeInfo(InfoText out) {
-        AofBaseWriter running = base;
         saving.writeInfo(out);
         out.add("aof_enabled", state == State.OFF ? 0 : 1)
-                .add("aof_rewrite_in_progress", running == null ? 0 : 1)
+                .add("aof_rewrite_in_progress", isRewriting() ? 1 : 0)
                 .add("aof_rewrite_scheduled", scheduled ? 1 : 0)
-                .add("aof_last_rewrite_time_sec", lastSeconds)
-                .add("aof_current_rewrite_time_sec", running == null ? -1 : running.elapsedSeconds())
+                .add("aof_last_rewrite_time_sec", rewriter.lastSeconds())
+                .add("aof_current_rewrite_time_sec", rewriter.currentSeconds())
                 .add("aof_last_bgrewrite_status", lastFailed ? "err" : "ok")
-                .add("aof_rewrites", rewriteCount)
+                .add("aof_rewrites", rewriter.count())
                 .add("aof_rewrites_consecutive_failures", backoff.failures())
                 .add("aof_last_write_status", writer.errors().current() != null ? "err" : "ok")
                 .add("aof_last_cow_size", 0)
