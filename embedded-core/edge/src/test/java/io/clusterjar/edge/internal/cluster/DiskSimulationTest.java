@@ -19,6 +19,7 @@ import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.testing.Tier;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -190,6 +191,36 @@ class DiskSimulationTest {
             }
 
             faults.await(RECOVERY_MS, () -> workload.set("new") ? "" : "a write fails: " + volume);
+        }
+    }
+
+    @Test
+    void shouldDelayDeletionsThatWouldTakeTheSpaceOfARunningRewrite() {
+        SmallVolume volume = new SmallVolume(4 << 20);
+        try (EmbeddedRedis redis = startTwoNodes(1, _ -> volume)) {
+            ClusterNode node = redis.nodes().getFirst();
+            DiskFaults faults = new DiskFaults(redis, randomOf(1));
+            faults.add(List.of(node), volume);
+            faults.configure(node, config -> config.edge(new EdgeSettings.Machine(false, null, false)));
+            faults.prepare(node).restartWithoutData();
+            List<String> keys =
+                    IntStream.range(0, 40).mapToObj(i -> i + "k".repeat(10_000)).toList();
+            keys.forEach(key -> node.execute("SET", key, "1"));
+            node.disk().slow(Duration.ofSeconds(1));
+            node.execute("BGREWRITEAOF");
+            volume.fill(200 << 10);
+
+            try (LocalClient client = node.client()) {
+                for (String key : keys) {
+                    assertThat(client.execute("DEL", key)).isEqualTo(1L);
+                    faults.run(2);
+                }
+            }
+
+            for (int i = 0; i < 100; i++, faults.run(100)) {
+                assertThat((String) node.execute("INFO", "persistence"))
+                        .contains("aof_last_write_status:ok", "aof_last_bgrewrite_status:ok");
+            }
         }
     }
 

@@ -10,6 +10,8 @@ import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.disk.DiskBudget.Level;
 import io.clusterjar.engine.port.disk.TemporarySpace;
 import io.clusterjar.engine.port.disk.Volume;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.function.LongConsumer;
 
 /**
@@ -36,18 +38,23 @@ public final class NodeSpace implements RewritePolicy {
     private Volume volume = Volume.UNKNOWN;
     private Level level = Level.ENOUGH;
     private long spareBytes;
+
+    /** In cached wall time, because reading a clock would slow every write. */
     private long measuredMs = Long.MIN_VALUE / 2;
+
     private long measuredAofBytes;
 
     /** The bytes that were permitted since the last measurement. */
     private long grantedBytes;
 
+    /** The length of the snapshots, bases and backups that are being written. */
     private long temporaryBytes;
 
     /** The memory of the data in the base file, or -1 until the data is loaded. */
     private long memoryOfBase = -1;
 
-    private long memoryAtStart;
+    /** The memory of the data when the last rewrite started. */
+    private long memoryOfLastAttempt;
 
     /** The size of the snapshot that a full resync has loaded, until a base file has that data, or else -1. */
     private long snapshotBytes = -1;
@@ -58,6 +65,7 @@ public final class NodeSpace implements RewritePolicy {
     /** An upper bound for the next base file. */
     private long nextBaseBytes;
 
+    /** The claim in the budget. */
     private long neededBytes;
 
     /** An upper bound for what a rewrite would free or prove unnecessary. */
@@ -66,8 +74,12 @@ public final class NodeSpace implements RewritePolicy {
     /** The length of the AOF's files, which stay during a full resync. */
     private long storedBytes;
 
+    /** The time at which a write last asked for a rewrite. */
     private long checkedMs;
+
+    /** True if only a rewrite can show whether a refused write fits. */
     private boolean wantsExactSize;
+
     private boolean checkPending;
     private boolean isMeasured;
     private boolean pausesWrites;
@@ -78,6 +90,15 @@ public final class NodeSpace implements RewritePolicy {
     public interface DamagedCopies {
         /** Deletes one copy, and returns false if none can be spared. {@code isReceiving} means that a master sends its data. */
         boolean deleteOne(boolean isReceiving);
+    }
+
+    private static final class ReserveReachedException extends UncheckedIOException {
+        private static final long serialVersionUID = 1L;
+        private static final String MESSAGE = "No space left on device, apart from the reserve for deletions";
+
+        ReserveReachedException() {
+            super(MESSAGE, new IOException(MESSAGE));
+        }
     }
 
     public NodeSpace(Engine engine, AppendOnlyFile aof, Disk disk, DiskBudget budget, DamagedCopies damaged) {
@@ -91,7 +112,7 @@ public final class NodeSpace implements RewritePolicy {
 
     /** The memory bounds the size of an RDB, and so do the last base and the changes since. */
     void measure() {
-        measuredMs = engine.env().monotonicMs();
+        measuredMs = engine.env().nowMs();
         measuredAofBytes = aof.lengthBytes();
         storedBytes = measuredAofBytes > 0 ? measuredAofBytes : storedBytes;
         grantedBytes = 0;
@@ -119,7 +140,7 @@ public final class NodeSpace implements RewritePolicy {
     }
 
     private void measureIfOutdated() {
-        if (grantedBytes >= unitBytes() / 8 || engine.env().monotonicMs() - measuredMs >= MEASURE_MS) {
+        if (grantedBytes >= unitBytes() / 8 || Math.abs(engine.env().nowMs() - measuredMs) >= MEASURE_MS) {
             measure();
         }
     }
@@ -229,7 +250,10 @@ public final class NodeSpace implements RewritePolicy {
         if (addedBytes == 0 || volume.totalBytes() == 0) {
             return false;
         }
-        boolean asks = !checkPending && !aof.isRewriting() && engine.env().monotonicMs() != checkedMs && needsRewrite();
+        boolean asks = !checkPending
+                && !aof.isRewriting()
+                && needsRewrite()
+                && engine.env().monotonicMs() != checkedMs;
         checkPending |= asks;
         checkedMs = asks ? engine.env().monotonicMs() : checkedMs;
         return asks;
@@ -254,7 +278,7 @@ public final class NodeSpace implements RewritePolicy {
     @Override
     public boolean permitsAttempt() {
         return engine.env().monotonicMs() >= blindRetryAtMs
-                || memoryBytes() < memoryAtStart
+                || memoryBytes() < memoryOfLastAttempt
                 || volume.freeBytes() >= Math.min(nextBaseBytes, freeAtFailureBytes) + floorBytes();
     }
 
@@ -270,14 +294,14 @@ public final class NodeSpace implements RewritePolicy {
 
     @Override
     public TemporarySpace onStarted() {
-        memoryAtStart = memoryBytes();
+        memoryOfLastAttempt = memoryBytes();
         wantsExactSize = false;
         return newTemporary(_ -> {});
     }
 
     @Override
     public void onSucceeded() {
-        memoryOfBase = memoryAtStart;
+        memoryOfBase = memoryOfLastAttempt;
         isBaseKnown = true;
         snapshotBytes = -1;
         wantsExactSize = false;
@@ -287,7 +311,9 @@ public final class NodeSpace implements RewritePolicy {
     /** After a full resync, the old AOF gives way if that helps. A backup has its data, unless the master has. */
     @Override
     public void onFailed(Throwable failure) {
-        if (!Disk.reason(failure).startsWith("No space left")) {
+        measure();
+        // Java has no type for ENOSPC, and its text depends on the system.
+        if (!(failure instanceof ReserveReachedException) && volume.freeBytes() >= floorBytes() + unitBytes() / 8) {
             return;
         }
         boolean fitsAlone = volume.freeBytes() + storedBytes >= nextBaseBytes + floorBytes();
@@ -318,7 +344,7 @@ public final class NodeSpace implements RewritePolicy {
                     if (volume.totalBytes() > 0) {
                         check.accept(checkedBytes);
                         if (volume.freeBytes() - bytes < floorBytes()) {
-                            throw Disk.failure("No space left on device, apart from the reserve for deletions");
+                            throw new ReserveReachedException();
                         }
                     }
                 }

@@ -16,7 +16,7 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final NodeSpace space;
-    private final boolean confirms;
+    private final boolean confirmsWrites;
     private BooleanSupplier deleteOptionalFile = () -> false;
 
     private boolean refused;
@@ -30,11 +30,11 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     /**
      * Creates the rules of a replica.
      *
-     * @param confirms true in a site, whose master can delete nothing until its replicas have the transaction before
+     * @param confirmsWrites true in a site, whose master can delete nothing until its replicas have the transaction before
      */
-    public ReplicaSpace(NodeSpace space, boolean confirms) {
+    public ReplicaSpace(NodeSpace space, boolean confirmsWrites) {
         this.space = space;
-        this.confirms = confirms;
+        this.confirmsWrites = confirmsWrites;
     }
 
     /** Sets the action that deletes one file which the replica can do without, and returns false if there is none. */
@@ -53,12 +53,12 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     public boolean isLacking() {
         refused = refused && space.spareBytes() < highestRefusedBytes + space.unitBytes() / 4;
 
-        return refused || (space.level() == Level.EXHAUSTED && !mayOverdraw(0));
+        return refused || (space.level() == Level.EXHAUSTED && !mayUseClaimedSpace(0));
     }
 
     @Override
     public boolean tryAdd(long bytes) {
-        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED) || mayOverdraw(bytes);
+        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED) || mayUseClaimedSpace(bytes);
         if (!fits) {
             noteRefusal();
         }
@@ -69,9 +69,9 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
      * A site's copy can be needed to confirm the deletions that free its disk. It therefore uses the claims of the
      * machine's other nodes while its own resync would still fit, and all free space while its data does not grow.
      */
-    private boolean mayOverdraw(long bytes) {
+    private boolean mayUseClaimedSpace(long bytes) {
         long leftBytes = space.volume().freeBytes() - bytes - space.floorBytes();
-        return confirms
+        return confirmsWrites
                 && leftBytes >= 0
                 && (space.level() != Level.EXHAUSTED
                         || leftBytes >= 2 * space.nextBaseBytes()
@@ -79,10 +79,10 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     }
 
     /** What remains beside that data must hold a backup of it, or in a site the next resync. */
-    private boolean hasRoomFor(long lengthBytes) {
+    private boolean fitsSnapshot(long lengthBytes) {
         return space.spareAfterReplacement(lengthBytes)
                         >= Level.EXHAUSTED.limitBytes(space.volume()) + space.floorBytes()
-                || (confirms && space.freeAfterReplacement(lengthBytes) >= lengthBytes + space.unitBytes());
+                || (confirmsWrites && space.freeAfterReplacement(lengthBytes) >= lengthBytes + space.unitBytes());
     }
 
     @Override
@@ -106,13 +106,13 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
         return space.newTemporary(lengthBytes -> {
             snapshotBytes = lengthBytes;
 
-            while (!hasRoomFor(lengthBytes) || space.volume().freeBytes() < 2 * space.floorBytes()) {
+            while (!fitsSnapshot(lengthBytes) || space.volume().freeBytes() < 2 * space.floorBytes()) {
                 if (!space.deleteDamagedCopyForSnapshot() && !deleteOptionalFile.getAsBoolean()) {
                     break;
                 }
                 space.measure();
             }
-            if (!hasRoomFor(lengthBytes)
+            if (!fitsSnapshot(lengthBytes)
                     || (space.spareBytes() + space.nextBaseBytes() < lengthBytes
                             && space.volume().freeBytes() < 2 * space.floorBytes())) {
                 throw refuse("the disk has no room for the master's data and a rewrite of the AOF");
