@@ -48,7 +48,8 @@ class DiskSimulationTest {
     private static final long RECOVERY_MS = DiskWorkload.RECOVERY_MS;
 
     static LongStream seeds() {
-        String ranges = System.getProperty("clusterjar.test.diskSeeds", Tier.select("1", "1-4", "1-40,1061,2027,2113"));
+        String ranges = System.getProperty(
+                "clusterjar.test.diskSeeds", Tier.select("1", "1-4", "1-40,1061,2027,2113,10248,10398,10592"));
         return Stream.of(ranges.split(",", -1))
                 .map(range -> range.split("-", -1))
                 .flatMapToLong(

@@ -140,7 +140,9 @@ final class SimulatedOutbox implements AutoCloseable {
 
     String findUndelivered() {
         for (ClusterNode master : site.cluster.masters()) {
-            if (!((List<?>) master.execute("KEYS", "clusterjar:outbox:*")).isEmpty()) {
+            if (Handles.server(master).managedNode().isLoading()) {
+                return master.name() + " is loading";
+            } else if (!((List<?>) master.execute("KEYS", "clusterjar:outbox:*")).isEmpty()) {
                 return master.name() + " has undelivered events";
             }
         }

@@ -27,6 +27,11 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
     private long snapshotBytes;
     private long memoryAtSync = NEVER;
 
+    /** The bytes that were accepted since the replica's own rewrite last fitted. */
+    private long overdrawnBytes;
+
+    private long memoryBeforeOverdraft;
+
     /**
      * Creates the rules of a replica.
      *
@@ -58,7 +63,9 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
 
     @Override
     public boolean tryAdd(long bytes) {
-        boolean fits = space.tryAdd(bytes, Level.EXHAUSTED) || mayUseClaimedSpace(bytes);
+        boolean isSpare = space.tryAdd(bytes, Level.EXHAUSTED);
+        overdrawnBytes = isSpare ? 0 : overdrawnBytes;
+        boolean fits = isSpare || mayUseClaimedSpace(bytes);
         if (!fits) {
             noteRefusal();
         }
@@ -67,15 +74,24 @@ public final class ReplicaSpace implements ReplicationGuard.Space {
 
     /**
      * A site's copy can be needed to confirm the deletions that free its disk. It therefore uses the claims of the
-     * machine's other nodes while its own resync would still fit, and all free space while its data does not grow.
+     * machine's other nodes while its own resync would still fit, or its own rewrite if its data does not grow. Beyond
+     * that, it takes only a little more than deletions have freed, because without space it could never catch up.
      */
     private boolean mayUseClaimedSpace(long bytes) {
         long leftBytes = space.volume().freeBytes() - bytes - space.floorBytes();
-        return confirmsWrites
-                && leftBytes >= 0
-                && (space.level() != Level.EXHAUSTED
-                        || leftBytes >= 2 * space.nextBaseBytes()
-                        || space.memoryBytes() <= memoryAtSync + space.floorBytes());
+        if (!confirmsWrites || leftBytes < 0) {
+            return false;
+        }
+        boolean grows = space.memoryBytes() > memoryAtSync + space.floorBytes();
+        if (space.level() != Level.EXHAUSTED || leftBytes >= (grows ? 2 : 1) * space.nextBaseBytes()) {
+            overdrawnBytes = 0;
+            return true;
+        }
+        memoryBeforeOverdraft = overdrawnBytes == 0 ? space.memoryBytes() : memoryBeforeOverdraft;
+        long freedBytes = Math.max(0, memoryBeforeOverdraft - space.memoryBytes());
+        boolean fits = !grows && overdrawnBytes < space.unitBytes() / 2 + freedBytes;
+        overdrawnBytes += fits ? bytes : 0;
+        return fits;
     }
 
     /** What remains beside that data must hold a backup of it, or in a site the next resync. */

@@ -97,7 +97,9 @@ public final class CheckedFormat implements AofFormat {
 
     @Override
     public void beforeAppend() {
-        if (unproven != null && env.monotonicMs() >= retryAtMs) {
+        if (unproven != null && unproven.isObsolete()) {
+            unproven = null;
+        } else if (unproven != null && env.monotonicMs() >= retryAtMs) {
             store(unproven);
         }
         if (unproven != null) {

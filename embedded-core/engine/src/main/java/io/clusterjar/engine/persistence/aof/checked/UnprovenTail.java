@@ -24,6 +24,11 @@ record UnprovenTail(AofFiles files, AofManifest.Part file, long fromBytes, long 
         }
     }
 
+    /** Returns true if a rewrite or a full resync has replaced the file. */
+    boolean isObsolete() {
+        return !files.manifest().increments().contains(file);
+    }
+
     /** Like {@link #writeAgain}, followed by the fsync. */
     void store() {
         writeAgain();
