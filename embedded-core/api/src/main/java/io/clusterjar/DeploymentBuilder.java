@@ -534,6 +534,10 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
     }
 
+    final boolean requestsTls() {
+        return settings.requestsTls();
+    }
+
     LaunchSpec launchSpec(ClusterLayout shape, boolean clusterMode) {
         return launchSpec(shape, clusterMode, resolveSettings(clusterMode, false));
     }

@@ -32,8 +32,10 @@ import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,7 @@ public final class DeploymentSpec {
     private final @Nullable SentinelGroupSpec sentinels;
     private final EngineOptions engine;
     private final @Nullable ManagedOptions managed;
+    private final boolean requestsTls;
 
     DeploymentSpec(
             boolean cluster,
@@ -65,7 +68,8 @@ public final class DeploymentSpec {
             LaunchSpec launch,
             @Nullable SentinelGroupSpec sentinels,
             EngineOptions engine,
-            @Nullable ManagedOptions managed) {
+            @Nullable ManagedOptions managed,
+            boolean requestsTls) {
         if (!shape.joined() && launch.initialData() != null) {
             throw new IllegalArgumentException("initialData=" + launch.initialData()
                     + " needs masters that own slots; use masters(..) instead of unformed(..)");
@@ -76,6 +80,7 @@ public final class DeploymentSpec {
         this.sentinels = sentinels;
         this.engine = engine;
         this.managed = managed;
+        this.requestsTls = requestsTls;
     }
 
     /** Returns true for a cluster, and false for a standalone or Sentinel deployment. */
@@ -156,7 +161,8 @@ public final class DeploymentSpec {
                 launch.onFreePorts(other),
                 sentinels == null ? null : sentinels.resized(masters, replicasPerMaster),
                 engine,
-                managed);
+                managed,
+                requestsTls);
     }
 
     /** Returns the version with which the nodes start. */
@@ -296,11 +302,40 @@ public final class DeploymentSpec {
      * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
      */
     public RedisDeployment startStepped(long seed) {
+        boolean hasFixedPort = launch.definitions().getFirst().address().port() != 0;
+        return startStepped(seed, hasFixedPort ? VirtualAddresses.TUTORIAL : VirtualAddresses.UNREACHABLE);
+    }
+
+    /** Starts the deployment of a simulation's run. {@code Handles} calls it. */
+    RedisDeployment startSimulated(long seed, VirtualAddresses addresses) {
+        if (requestsTls) {
+            throw new IllegalArgumentException("tls() has no effect in virtual time, where nodes accept only plain"
+                    + " connections. Remove the call, and test TLS in real time, for example with @RedisCluster");
+        } else if (sentinels != null && sentinels.runsScripts()) {
+            throw new IllegalArgumentException("runScripts() has no effect in virtual time, which starts no process."
+                    + " Remove the call, and test the scripts in real time, for example with @RedisSentinel");
+        }
+        return startStepped(seed, addresses);
+    }
+
+    private RedisDeployment startStepped(long seed, VirtualAddresses addresses) {
         NodeEngine requested = engine.engine();
         if (requested != null && requested != NodeEngine.EMBEDDED) {
             throw EngineLimits.embeddedOnly("virtual time", requested);
         }
-        return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed), null);
+        VirtualAddresses used = announcesLoopback() ? addresses.onLoopback() : addresses;
+        return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed, used), null);
+    }
+
+    /** Returns true if the servers tell each other to connect to 127.0.0.1, where they must then be. */
+    private boolean announcesLoopback() {
+        List<String> names = List.of("localhost", VirtualAddresses.TUTORIAL.host());
+        for (ConfigKey key : List.of(ConfigKey.REPLICA_ANNOUNCE_IP, ConfigKey.CLUSTER_ANNOUNCE_IP)) {
+            if (names.contains(config().text(key))) {
+                return true;
+            }
+        }
+        return sentinels != null && names.contains(sentinels.shape().option("announce-ip"));
     }
 
     private RedisDeployment start(

@@ -146,7 +146,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     @Override
     public DeploymentSpec spec() {
         ClusterLayout shape = unformed == 0 ? shape(masters, replicas) : new ClusterLayout(unformed, 0, false);
-        return new DeploymentSpec(true, shape, launchSpec(shape, true), null, engine(), managed);
+        return new DeploymentSpec(true, shape, launchSpec(shape, true), null, engine(), managed, requestsTls());
     }
 
     static ClusterLayout shape(int masters, int replicas) {

@@ -100,7 +100,7 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
             throw new IllegalArgumentException("replicas=0: managedFailover(..) requires a replica to promote");
         }
         ClusterLayout shape = EmbeddedClusterBuilder.shape(masters, replicas);
-        return new DeploymentSpec(false, shape, launchSpec(shape, false), null, engine(), managed);
+        return new DeploymentSpec(false, shape, launchSpec(shape, false), null, engine(), managed, requestsTls());
     }
 
     /**

@@ -287,7 +287,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         lines.addAll(globalLines(file));
         SentinelGroupSpec plan = new SentinelGroupSpec(
                 new SentinelLayout(names, replicas, quorums, lines), sentinelConfig, ports, runsScripts);
-        return new DeploymentSpec(false, shape, launch, plan, engine(), null);
+        return new DeploymentSpec(false, shape, launch, plan, engine(), null, requestsTls());
     }
 
     /** Injects the bug into the sentinels as well. */

@@ -217,6 +217,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public String uri() {
+        internal.onAddressRead();
         return internal.topology().uri();
     }
 

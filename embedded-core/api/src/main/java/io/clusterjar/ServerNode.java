@@ -71,11 +71,13 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     /** Returns the client port. A crash or {@link #restart()} does not change it. */
     public int port() {
+        server.deployment().onAddressRead();
         return server.clientAddress().port();
     }
 
     /** Returns the client address as {@code host:port}. */
     public String address() {
+        server.deployment().onAddressRead();
         return server.address();
     }
 

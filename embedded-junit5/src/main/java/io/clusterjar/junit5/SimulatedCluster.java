@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.check.Invariant;
+import io.clusterjar.simulation.SanityCheck;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -139,4 +140,12 @@ public @interface SimulatedCluster {
 
     /** Callbacks that configure the simulation further, in order. Each class needs a no-argument constructor. */
     Class<? extends SimulationSetup>[] setup() default {};
+
+    /**
+     * The checks to turn off. By default, the last seed fails if the seeds together have tested nothing, for example
+     * because the method has returned before the first fault.
+     *
+     * @since 0.1.0
+     */
+    SanityCheck[] waive() default {};
 }

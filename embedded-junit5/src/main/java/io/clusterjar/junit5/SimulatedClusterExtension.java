@@ -40,13 +40,14 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
                 annotation.faults(),
                 annotation.duration(),
                 List.of(annotation.invariants()),
-                List.of(annotation.setup()));
+                List.of(annotation.setup()),
+                List.of(annotation.waive()));
         return SeedInvocation.all(request, context, SeedRunner::new);
     }
 
     static DeploymentDescription description(SimulatedCluster annotation) {
         return AnnotationBinder.bind(
-                DeploymentMode.CLUSTER, annotation, "seeds", "faults", "duration", "invariants", "setup");
+                DeploymentMode.CLUSTER, annotation, "seeds", "faults", "duration", "invariants", "setup", "waive");
     }
 
     /** Returns true if the test runs in a simulation of any kind. */

@@ -9,6 +9,7 @@ import io.clusterjar.junit5.internal.Libraries;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -37,7 +38,8 @@ import redis.clients.jedis.RedisClusterClient;
  * Jedis itself handles the protocol, pooling, slot cache, redirects and attempt count. Socket timeouts use virtual
  * time. The random backoff between attempts is replaced by a fixed {@link #pause}, and retries end after
  * {@link #attempts} or {@link #maxTotalRetriesDuration}. Nodes are tried in address order instead of random order.
- * Pools are unbounded and do not check idle connections, and there is no periodic topology refresh.
+ * As in Jedis, a thread waits while the eight connections of a node's pool are in use, but it fails the test after five
+ * minutes. Pools do not check idle connections, and there is no periodic topology refresh.
  *
  * <h2>Limits</h2>
  *
@@ -60,6 +62,7 @@ public final class SimulatedJedis {
 
     private static final Duration MAX_DURATION = Duration.ofDays(50 * 365);
 
+    private static final Duration MAX_POOL_WAIT = Duration.ofMinutes(5);
     private static final String DEFAULT_NAME = "jedis";
 
     private final EmbeddedCluster cluster;
@@ -123,8 +126,14 @@ public final class SimulatedJedis {
     /**
      * Returns a copy with this client configuration, which replaces all defaults, including the password. TLS is not
      * supported.
+     *
+     * @throws IllegalArgumentException if the configuration enables TLS
      */
     public SimulatedJedis config(JedisClientConfig newConfig) {
+        if (newConfig.isSsl()) {
+            throw new IllegalArgumentException(
+                    "ssl=true has no effect in virtual time, where nodes accept only plain connections. Remove it");
+        }
         return new SimulatedJedis(cluster, view, newConfig, attempts, pause, retriesDuration);
     }
 
@@ -217,7 +226,16 @@ public final class SimulatedJedis {
                         .toList(),
                 config,
                 this::sockets,
+                this::awaitConnection,
                 new RetryDeadline(() -> cluster.clock().now(), retriesDuration, attempts));
+    }
+
+    private void awaitConnection(BooleanSupplier isFree) {
+        if (!SimulatedThread.await(cluster, isFree, MAX_POOL_WAIT)) {
+            throw new AssertionError("All 8 connections of a node's pool have been in use for "
+                    + Durations.format(MAX_POOL_WAIT) + ", and Jedis would keep waiting. Close each pipeline,"
+                    + " transaction and connection");
+        }
     }
 
     private VirtualClusterExecutor executor(VirtualClusterProvider provider) {

@@ -7,6 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -41,11 +43,12 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
             List<HostAndPort> startNodes,
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
+            Consumer<BooleanSupplier> await,
             RetryDeadline deadline) {
         super(new NoSeedNodes(), config);
         this.deadline = deadline;
         this.startNodes = new LinkedHashSet<>(startNodes);
-        this.slots = new VirtualClusterSlots(this.startNodes, config, sockets);
+        this.slots = new VirtualClusterSlots(this.startNodes, config, sockets, await);
     }
 
     /** Creates a provider and loads the slot map. */
@@ -53,8 +56,9 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
             List<HostAndPort> startNodes,
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
+            Consumer<BooleanSupplier> await,
             RetryDeadline deadline) {
-        VirtualClusterProvider provider = createUnconnected(startNodes, config, sockets, deadline);
+        VirtualClusterProvider provider = createUnconnected(startNodes, config, sockets, await, deadline);
         provider.discover();
         return provider;
     }
@@ -77,12 +81,13 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
             List<HostAndPort> startNodes,
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
+            Consumer<BooleanSupplier> await,
             RetryDeadline deadline) {
         synchronized (CONSTRUCTION_LOCK) {
             String previous = System.getProperty(NO_ERROR_PROPERTY);
             System.setProperty(NO_ERROR_PROPERTY, "");
             try {
-                return new VirtualClusterProvider(startNodes, config, sockets, deadline);
+                return new VirtualClusterProvider(startNodes, config, sockets, await, deadline);
             } finally {
                 if (previous == null) {
                     System.clearProperty(NO_ERROR_PROPERTY);

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionFactory;
@@ -38,15 +39,18 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
     private @Nullable Thread renewing;
     private final JedisClientConfig config;
     private final Function<HostAndPort, JedisSocketFactory> sockets;
+    private final Consumer<BooleanSupplier> await;
 
     @SuppressWarnings("NullAway") // Without seed nodes, the superclass queries the pools.
     VirtualClusterSlots(
             Collection<HostAndPort> startNodes,
             JedisClientConfig config,
-            Function<HostAndPort, JedisSocketFactory> sockets) {
+            Function<HostAndPort, JedisSocketFactory> sockets,
+            Consumer<BooleanSupplier> await) {
         super(config, null);
         this.config = config;
         this.sockets = sockets;
+        this.await = await;
         startNodes.forEach(node -> this.startNodes.put(getNodeKey(node), newPool(node, 0)));
     }
 
@@ -84,12 +88,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
     }
 
     private ConnectionPool newPool(HostAndPort node, int maxIdle) {
-        GenericObjectPoolConfig<Connection> limits = new GenericObjectPoolConfig<>();
-        limits.setJmxEnabled(false);
-        limits.setMaxTotal(-1);
-        limits.setMaxIdle(maxIdle);
-        limits.setBlockWhenExhausted(false);
-        return new ConnectionPool(new ConnectionFactory(sockets.apply(node), config), limits);
+        return new VirtualConnectionPool(new ConnectionFactory(sockets.apply(node), config), maxIdle, await);
     }
 
     @Override

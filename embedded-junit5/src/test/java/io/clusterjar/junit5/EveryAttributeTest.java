@@ -40,7 +40,8 @@ class EveryAttributeTest {
                 "faults",
                 "duration",
                 "invariants",
-                "setup");
+                "setup",
+                "waive");
     }
 
     @Test

@@ -113,7 +113,7 @@ class FailureMessageLengthTest {
         assertThat(message(failure)).contains("Full timeline: ");
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
-        assertThat(trace.toString()).containsOnlyOnce("  node-1 127.0.0.1:").containsOnlyOnce("Redis state");
+        assertThat(trace.toString()).containsOnlyOnce("  node-1 127.").containsOnlyOnce("Redis state");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.clusterjar.agent.internal.junit.SimulatedApplicationExtension;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.junit5.SimulationSetup;
 import io.clusterjar.junit5.internal.SimulationTemplate;
+import io.clusterjar.simulation.SanityCheck;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -50,8 +51,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is of a JDK or JUnit type.
  *
  * <p>{@code @Nested}, assumptions, AssertJ and Awaitility work. Spring's test annotations, such as
- * {@code @ActiveProfiles}, would not reach the instances, and fail the test. A test without {@link #invariants} or
- * {@link #setup} logs a warning if it returns before its first fault.
+ * {@code @ActiveProfiles}, would not reach the instances, and fail the test.
  *
  * @since 0.1.0
  */
@@ -177,4 +177,12 @@ public @interface SimulatedApplication {
 
     /** Callbacks that configure the simulation further, in order. Each class needs a no-argument constructor. */
     Class<? extends SimulationSetup>[] setup() default {};
+
+    /**
+     * The checks to turn off. By default, the last seed fails if the seeds together have tested nothing, for example
+     * because the method has returned before the first fault.
+     *
+     * @since 0.1.0
+     */
+    SanityCheck[] waive() default {};
 }

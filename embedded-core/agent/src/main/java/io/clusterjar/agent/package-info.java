@@ -17,7 +17,8 @@
  * <h2>The machine</h2>
  *
  * <ul>
- *   <li>There are two processors, and virtual threads run as platform threads.
+ *   <li>There are two processors. Each virtual thread runs on a platform thread of its own, but reports that it is
+ *       virtual.
  *   <li>Process IDs follow the seed. Identity hashes and the order of {@code Set.of} are fixed, except the hashes of
  *       the JDK's own classes and enums.
  *   <li>{@code Math.pow}, {@code exp}, {@code log} and the trigonometric functions return the results of
@@ -53,6 +54,13 @@
  * <p>Each start of an instance caches the addresses of endpoints in virtual time. At its first look-up, it reads the
  * security properties {@code networkaddress.cache.ttl}, {@code .negative.ttl} and {@code .stale.ttl}, or else
  * their {@code sun.net.inetaddr} system properties. They have the JDK's meanings and defaults.
+ *
+ * <h2>The database</h2>
+ *
+ * <p>An instance's second random database name counts as {@code testdb2}. If the first start is killed before it has its
+ * singleton beans, the next one begins with an empty database. The first start of another application uses {@code
+ * ddl-auto=update} instead of {@code create}. With {@code DATABASE_TO_LOWER}, Liquibase does not find its own tables at
+ * the second start. A lost connection has the SQL state {@code 08006}.
  *
  * <h2>Logs</h2>
  *

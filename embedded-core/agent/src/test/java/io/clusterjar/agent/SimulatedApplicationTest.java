@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -324,17 +323,8 @@ class SimulatedApplicationTest {
     }
 
     @Test
-    void shouldWarnOnceWhenATestChecksLessThanItAppearsTo() {
-        List<String> warnings = new ArrayList<>();
-        Logger logger = Logger.getLogger("io.clusterjar.agent");
-        logger.setFilter(record -> !warnings.add(record.getMessage()));
-        try {
-            assertThat(failures(Misleading.class)).isEmpty();
-        } finally {
-            logger.setFilter(null);
-        }
-
-        assertThat(warnings).singleElement().asString().contains("Misleading.early() returned before the first fault");
+    void shouldFailOnceWhenATestReturnsBeforeItsFaults() {
+        assertThat(failures(Misleading.class)).singleElement().asString().contains("No fault met the workload");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterjar.access;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.DeploymentBuilder;
+import io.clusterjar.DeploymentSpec;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.Timeline;
@@ -9,7 +10,9 @@ import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.settings.NodeSettings;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
 
@@ -50,17 +53,26 @@ public final class Handles {
         ((Map<?, ?>) field(RedisDeployment.class, "viewHandles", Map.class).get(owner)).remove(view);
     }
 
-    /** Returns true if {@code tls(..)} was called on the builder. */
-    public static boolean requestsTls(DeploymentBuilder<?> builder) {
-        return settings(builder).requestsTls();
-    }
-
     /** Returns the handle of a private field. */
     public static VarHandle field(Class<?> owner, String name, Class<?> type) {
         try {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("Cannot access " + owner.getName() + "." + name, e);
+        }
+    }
+
+    /** Starts the deployment of a simulation, unless it has a setting that would have no effect there. */
+    public static RedisDeployment startSimulated(DeploymentSpec spec, long seed, VirtualAddresses addresses) {
+        try {
+            MethodType type = MethodType.methodType(RedisDeployment.class, long.class, VirtualAddresses.class);
+            return (RedisDeployment) MethodHandles.privateLookupIn(DeploymentSpec.class, MethodHandles.lookup())
+                    .findVirtual(DeploymentSpec.class, "startSimulated", type)
+                    .invokeExact(spec, seed, addresses);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new LinkageError("Cannot access DeploymentSpec.startSimulated", e);
         }
     }
 }

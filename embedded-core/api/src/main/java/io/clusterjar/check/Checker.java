@@ -9,7 +9,8 @@ package io.clusterjar.check;
 @FunctionalInterface
 public interface Checker {
     /**
-     * Checks a history. Operations of unsupported kinds are ignored.
+     * Checks a history. Operations of unsupported kinds are ignored. If there are no others, the verdict of a built-in
+     * checker is unknown. For the history of a simulation run, the simulation judges that over all seeds instead.
      *
      * @param history the history to check
      * @return the verdict

@@ -21,10 +21,10 @@ public final class CounterChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return PerKeyChecks.checkEachKey(
-                PerKeyChecks.normalize(history),
-                kind -> kind == Kind.INCREMENT || kind == Kind.COUNT,
-                CounterChecker::checkKey);
+        Predicate<Kind> supported = kind -> kind == Kind.INCREMENT || kind == Kind.COUNT;
+        Verdict verdict =
+                PerKeyChecks.checkEachKey(PerKeyChecks.normalize(history), supported, CounterChecker::checkKey);
+        return history.requireSeen("CounterChecker", supported, verdict);
     }
 
     private static long amount(Operation increment) {

@@ -3,7 +3,9 @@ package io.clusterjar.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ public final class History {
     private final List<Operation> operations = new ArrayList<>();
     private final Object lock = new Object();
     private long lastNs = Long.MIN_VALUE;
+
+    /** In a simulation, receives the message for a checker that sees nothing, and whether it has seen something. */
+    private @Nullable BiConsumer<String, Boolean> onChecked;
 
     /**
      * Creates an empty history without a clock. Recorded events get consecutive timestamps; {@link #add} accepts
@@ -137,9 +142,27 @@ public final class History {
     public History only(Kind... kinds) {
         Objects.requireNonNull(kinds, "kinds");
         List<Kind> included = List.of(kinds);
-        return of(operations().stream()
+        History selected = of(operations().stream()
                 .filter(operation -> included.contains(operation.kind()))
                 .toList());
+        selected.onChecked = onChecked;
+        return selected;
+    }
+
+    /**
+     * Returns a checker's verdict, unless that passes only because there is no operation of its kinds. A simulation
+     * judges this over all seeds instead, because faults can leave one seed without any.
+     */
+    Verdict requireSeen(String checker, Predicate<Kind> supported, Verdict verdict) {
+        List<Operation> seen = operations().stream()
+                .filter(operation -> supported.test(operation.kind()))
+                .toList();
+        String problem = checker + " has seen no operation that it can check. Only a SimulatedClient after"
+                + " recordIn(history) records its calls; record those of other clients with history.invoke(..)";
+        if (onChecked != null) {
+            onChecked.accept(problem, seen.stream().anyMatch(operation -> operation.outcome() == Outcome.OK));
+        }
+        return onChecked == null && seen.isEmpty() && verdict.isPass() ? Verdict.unknown(problem) : verdict;
     }
 
     /** Returns one line per operation. */

@@ -202,7 +202,11 @@ public final class Invariants {
             return new Invariant.Watch() {
                 @Override
                 public void atEnd() {
-                    Verdict verdict = check.report().verdict();
+                    Verdict verdict = scene.history()
+                            .requireSeen(
+                                    "The invariant " + LostWritesCheck.NAME,
+                                    LossChecker::canBeLost,
+                                    check.report().verdict());
                     if (!verdict.isPass()) {
                         throw new InvariantViolation(LostWritesCheck.NAME, verdict.explanation());
                     }

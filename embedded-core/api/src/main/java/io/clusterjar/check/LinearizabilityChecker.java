@@ -53,10 +53,11 @@ public final class LinearizabilityChecker<S> implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return PerKeyChecks.checkEachKey(
+        Verdict verdict = PerKeyChecks.checkEachKey(
                 operationsOf(history),
                 model::knows,
                 operations -> new LinearizationSearch<>(model, operations, stepLimit).run());
+        return history.requireSeen("LinearizabilityChecker", model::knows, verdict);
     }
 
     /** Keeps each {@code GET} as a READ if the model supports both reads and increments. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,9 @@ public final class ListChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return PerKeyChecks.checkEachKey(
-                PerKeyChecks.normalize(history),
-                kind -> kind == Kind.APPEND || kind == Kind.ELEMENTS,
-                ListChecker::checkKey);
+        Predicate<Kind> supported = kind -> kind == Kind.APPEND || kind == Kind.ELEMENTS;
+        Verdict verdict = PerKeyChecks.checkEachKey(PerKeyChecks.normalize(history), supported, ListChecker::checkKey);
+        return history.requireSeen("ListChecker", supported, verdict);
     }
 
     private static Verdict checkKey(List<Operation> operations) {

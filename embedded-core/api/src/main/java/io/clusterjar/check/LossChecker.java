@@ -64,7 +64,12 @@ public final class LossChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return report(history).verdict();
+        return history.requireSeen(
+                "LossChecker", LossChecker::canBeLost, report(history).verdict());
+    }
+
+    static boolean canBeLost(Kind kind) {
+        return kind == Kind.WRITE || kind == Kind.ADD || kind == Kind.APPEND;
     }
 
     /**

@@ -32,7 +32,13 @@ public final class RegisterChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        List<Operation> operations = PerKeyChecks.normalize(history);
+        return history.requireSeen(
+                "RegisterChecker",
+                kind -> kind == Kind.WRITE || kind == Kind.READ,
+                check(PerKeyChecks.normalize(history)));
+    }
+
+    private static Verdict check(List<Operation> operations) {
         Set<String> mixed = PerKeyChecks.setAndIncremented(operations);
         if (mixed.isEmpty()) {
             return new Search(operations).run();

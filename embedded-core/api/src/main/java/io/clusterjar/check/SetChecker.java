@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A checker for grow-only sets. Every read must contain all members acknowledged before it began, and no member that
@@ -22,10 +23,9 @@ public final class SetChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return PerKeyChecks.checkEachKey(
-                PerKeyChecks.normalize(history),
-                kind -> kind == Kind.ADD || kind == Kind.MEMBERS,
-                SetChecker::checkKey);
+        Predicate<Kind> supported = kind -> kind == Kind.ADD || kind == Kind.MEMBERS;
+        Verdict verdict = PerKeyChecks.checkEachKey(PerKeyChecks.normalize(history), supported, SetChecker::checkKey);
+        return history.requireSeen("SetChecker", supported, verdict);
     }
 
     private static Verdict checkKey(List<Operation> operations) {

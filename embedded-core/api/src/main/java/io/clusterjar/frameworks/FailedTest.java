@@ -143,6 +143,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
                                 ? DeploymentSummary.effectiveSteps(subject.plan.subList(0, subject.begunSteps))
                                 : faults.getFirst());
             }
+            DeploymentSummary.callsAroundFaults(internal).ifPresent(sections::add);
             calls.ifPresent(sections::add);
             unabridged.addAll(notes);
             unabridged.addAll(ReportLayout.unabridged(findings));

@@ -16,11 +16,15 @@ public final class ConsoleWarning {
     private ConsoleWarning() {}
 
     public static void print(String message) {
-        String warning = "WARNING: clusterjar: " + message;
-        System.err.println(warning);
+        printLine("WARNING: clusterjar: " + message);
+    }
+
+    /** Prints a line that is no warning in the same way. */
+    public static void printLine(String line) {
+        System.err.println(line);
         // Gradle keeps System.err for its report, and shows only what the process itself writes.
         if (System.getProperty(GRADLE_WORKER_PROPERTY) != null) {
-            PROCESS_ERROR.println(warning);
+            PROCESS_ERROR.println(line);
         }
     }
 }

@@ -23,7 +23,7 @@ public final class PreparedRun implements AutoCloseable {
     private final RedisDeployment deployment;
     private final Workload ownWorkload;
 
-    @SuppressWarnings("unused") // RequiredProbes reads it, because a method would be API
+    @SuppressWarnings("unused") // TestVerdict reads it, because a method would be API
     private final Set<Probe> probes;
 
     private boolean played;

@@ -2,10 +2,13 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.access.simulation.Reruns;
+import io.clusterjar.access.simulation.RunEvidence;
+import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.TraceLog;
 import io.clusterjar.simulation.plan.FaultPlan;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +23,8 @@ record RecordedRun(
         SimulationSettings settings,
         SeedResult result,
         @Nullable TraceLog log,
-        Map<FaultValue, AppCalls.Hit> hits) {
+        Map<FaultValue, AppCalls.Hit> hits,
+        RunEvidence evidence) {
     /** Plays a seed with its own plan. The run's settings hold the plan, so that it is generated only once. */
     static RecordedRun execute(SimulationSettings settings, long seed) {
         FaultPlan plan = settings.plan(seed);
@@ -40,7 +44,8 @@ record RecordedRun(
                     settings,
                     prepared.play(),
                     log,
-                    AppWorkload.instancesOf(run).calls().hits());
+                    AppWorkload.instancesOf(run).calls().hits(),
+                    RunEvidence.of(run));
         }
     }
 
@@ -57,5 +62,23 @@ record RecordedRun(
     /** Returns the result to report. If an application's seed has failed, it is run again first. */
     SeedResult verified() {
         return result.passed() ? result : Reruns.withDifference(result, differenceFromRerun());
+    }
+
+    /** Like {@link #verified}, for a run that is no part of a sweep. It fails if a checker has seen no operation. */
+    SeedResult verifiedAlone() {
+        List<String> problems = evidence.unconfirmed(SanityCheck.HISTORY);
+        if (!result.passed() || problems.isEmpty()) {
+            return verified();
+        }
+        return new SeedResult(
+                result.seed(),
+                result.plan(),
+                Optional.of(new InvariantViolation("history-is-recorded", String.join("\n", problems))),
+                result.violatedAt(),
+                result.replayLine(),
+                result.traceHash(),
+                result.probes(),
+                result.remark(),
+                result.events());
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
 import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.access.simulation.RunEvidence;
 import io.clusterjar.check.ClusterListener;
 import io.clusterjar.check.History;
 import io.clusterjar.check.Invariant;
@@ -19,6 +20,7 @@ import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.FaultyDisk;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
@@ -42,6 +44,7 @@ final class SeedRun implements Run, DeploymentListener {
     static final String WORKLOAD = "workload";
 
     private static final String PLAN = "plan";
+    private static final String SIMULATED_CLIENT = "clients-are-simulated";
     private static final String SIMULATION = "simulation-works";
     private static final String NODE_SURVIVES = "node-lives";
 
@@ -66,6 +69,7 @@ final class SeedRun implements Run, DeploymentListener {
     private final History history = new History(this::sinceStartNs);
     private final WorkloadThreads threads;
     private final AppInstances instances;
+    private final EvidenceCollector collector;
     private boolean changed;
     private long nextSampleNs;
     private @Nullable InvariantViolation violation;
@@ -89,9 +93,11 @@ final class SeedRun implements Run, DeploymentListener {
         this.instances = Handles.deployment(deployment).instances();
         this.threads = new WorkloadThreads(runtime.threads());
         this.executor = new PlanExecutor(
-                Handles.deployment(deployment), (_, delay, task) -> schedule(delay, task), this::onInjected);
+                Handles.deployment(deployment), (_, delay, task) -> runLater(delay, task), this::onInjected);
         this.shared = new SharedObjects(runtime.threads());
         shared.get(History.class, () -> history);
+        RunEvidence evidence = shared.get(RunEvidence.class, () -> new RunEvidence(settings.waived));
+        this.collector = new EvidenceCollector(settings, Handles.deployment(deployment), evidence, history);
         runtime.threads().onFailure(this::handleFailure);
         launcher.lifecycle().addListener(this);
         runtime.afterIteration(this::afterIteration);
@@ -105,7 +111,10 @@ final class SeedRun implements Run, DeploymentListener {
     static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
         settings.checkSteps(plan);
         settings.checkInstances(plan);
-        RedisDeployment deployment = settings.spec.startStepped(seed);
+        // The agent refuses real sockets, and an application's own configuration may name the usual addresses.
+        VirtualAddresses addresses =
+                settings.workload instanceof AppWorkload ? VirtualAddresses.TUTORIAL : VirtualAddresses.UNREACHABLE;
+        RedisDeployment deployment = Handles.startSimulated(settings.spec, seed, addresses);
         try {
             Launcher launcher = Handles.deployment(deployment).launcher();
             launcher.keepReplayable();
@@ -168,6 +177,9 @@ final class SeedRun implements Run, DeploymentListener {
         if (violation == null) {
             checkPlanClients();
         }
+        if (violation == null) {
+            collector.onPassed(!runtime.clientNames().isEmpty());
+        }
         return result();
     }
 
@@ -200,6 +212,8 @@ final class SeedRun implements Run, DeploymentListener {
             reached("fault-" + value.type().name());
         }
         planClients.addAll(value.clientNames());
+        collector.onInjected(value, fault, !threads.areDone());
+        instances.calls().onInjected(value, fault);
     }
 
     /** Fails the run if the plan names a client that the workload never created. */
@@ -286,10 +300,14 @@ final class SeedRun implements Run, DeploymentListener {
 
     /** Handles an exception from the workload. */
     private void handleFailure(Throwable failure) {
-        recordViolation(
-                failure instanceof InvariantViolation violated
-                        ? violated
-                        : new InvariantViolation(WORKLOAD, String.valueOf(failure), failure));
+        if (failure instanceof InvariantViolation violated) {
+            recordViolation(violated);
+        } else if (!(settings.workload instanceof AppWorkload) && EvidenceCollector.isOfRealSocket(failure)) {
+            recordViolation(new InvariantViolation(
+                    SIMULATED_CLIENT, EvidenceCollector.CLIENT_ADVICE + " The failure was " + failure, failure));
+        } else {
+            recordViolation(new InvariantViolation(WORKLOAD, String.valueOf(failure), failure));
+        }
     }
 
     private void recordViolation(InvariantViolation found) {
@@ -328,7 +346,7 @@ final class SeedRun implements Run, DeploymentListener {
                         .anyMatch(it -> it.name().equals(node)
                                 && Handles.server(it).managedNode().disk().explains(failure))) {
             if (isOver()) {
-                schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
+                runLater(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
             }
             return;
         }
@@ -421,7 +439,11 @@ final class SeedRun implements Run, DeploymentListener {
     @Override
     public void schedule(Duration delay, Runnable task) {
         Objects.requireNonNull(task, "task");
-        runtime.after(TimeLimits.check("delay", delay), () -> {
+        runLater(TimeLimits.check("delay", delay), collector.track(task));
+    }
+
+    private void runLater(Duration delay, Runnable task) {
+        runtime.after(delay, () -> {
             if (violation == null) {
                 runGuarded(task);
             }

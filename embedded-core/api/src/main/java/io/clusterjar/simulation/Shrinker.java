@@ -2,9 +2,11 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.access.simulation.ProgressLog;
 import io.clusterjar.access.simulation.Reruns;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
@@ -27,6 +29,7 @@ final class Shrinker {
     private static final Duration MIN_DURATION = Duration.ofMillis(50);
 
     private final long seed;
+    private final ProgressLog progress;
     private FailureSignature signature;
     private int maxRuns;
     private final SeedResult original;
@@ -49,6 +52,7 @@ final class Shrinker {
 
     Shrinker(SimulationSettings settings, SeedResult failure, int maxRuns) {
         this.seed = failure.seed();
+        this.progress = new ProgressLog("shrinking seed " + seed);
         this.signature = failure.violation()
                 .map(violation ->
                         FailureSignature.of(violation, settings.workload).withoutLocation())
@@ -94,6 +98,7 @@ final class Shrinker {
         }
         SimulationSettings minimal = best.settings.with(next -> {
             next.faults = best.plan;
+            next.declaredFaults = best.plan;
             next.seeds = Seeds.range(seed, seed);
         });
         return new Shrunk(original, result, new Simulation(minimal), runs, steps);
@@ -120,6 +125,8 @@ final class Shrinker {
             return false;
         }
         runs++;
+        progress.printIfDue(
+                runs + " runs done, " + ReportText.count(best.plan.steps().size(), "fault") + " left");
         RecordedRun run = RecordedRun.execute(candidate.settings, seed, candidate.plan);
         SeedResult outcome = run.result();
         boolean same = outcome.violation()

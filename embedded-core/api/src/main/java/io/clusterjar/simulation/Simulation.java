@@ -14,6 +14,7 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -117,7 +118,10 @@ public final class Simulation {
         if (faults instanceof FaultPlan plan) {
             settings.checkSteps(plan);
         }
-        return with(next -> next.faults = faults);
+        return with(next -> {
+            next.faults = faults;
+            next.declaredFaults = faults;
+        });
     }
 
     /** Sets the workload. With parallel runs, it is called concurrently, with a different {@link Run} each time. */
@@ -159,6 +163,15 @@ public final class Simulation {
     public Simulation probes(Probe... probes) {
         Objects.requireNonNull(probes, "probes");
         return with(next -> next.probes = new LinkedHashSet<>(Arrays.asList(probes)));
+    }
+
+    /** Turns off these checks that a passing simulation has tested something, in addition to earlier ones. */
+    public Simulation waive(SanityCheck... checks) {
+        Objects.requireNonNull(checks, "checks");
+        Set<SanityCheck> all = EnumSet.noneOf(SanityCheck.class);
+        all.addAll(settings.waived);
+        all.addAll(List.of(checks));
+        return with(next -> next.waived = all);
     }
 
     /**
@@ -224,7 +237,10 @@ public final class Simulation {
         return with(next -> next.parallelism = threads);
     }
 
-    /** Sets a listener that is called after each run, by one thread at a time. */
+    /**
+     * Sets a listener that is called after each run, by one thread at a time. Without one, a long sweep prints its
+     * progress to standard error every 30 seconds.
+     */
     public Simulation onProgress(Consumer<Progress> listener) {
         Objects.requireNonNull(listener, "listener");
         return with(next -> next.onProgress = listener);
@@ -234,7 +250,7 @@ public final class Simulation {
 
     /**
      * Runs all seeds. The system property {@value Seeds#PROPERTY}, as in {@code -Dclusterjar.seed=17}, overrides the
-     * seeds of every simulation in the JVM and disables the probe check.
+     * seeds of every simulation in the JVM and disables the probes and the {@link SanityCheck}s of a sweep.
      *
      * @throws IllegalArgumentException if a plan step would have no effect, such as one that starts after the run ends
      */
@@ -250,13 +266,13 @@ public final class Simulation {
     /** Runs one seed with the same faults as in {@link #run}. */
     public SeedResult runSeed(long seed) {
         settings.check();
-        return RecordedRun.execute(settings, seed).verified();
+        return RecordedRun.execute(settings, seed).verifiedAlone();
     }
 
     /** Runs one seed with the given plan instead of the configured faults. */
     public SeedResult runSeed(long seed, FaultPlan plan) {
         Objects.requireNonNull(plan, "plan");
-        return RecordedRun.execute(settings, seed, plan).verified();
+        return RecordedRun.execute(settings, seed, plan).verifiedAlone();
     }
 
     /**

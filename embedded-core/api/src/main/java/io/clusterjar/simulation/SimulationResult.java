@@ -50,6 +50,14 @@ public final class SimulationResult {
         return missed;
     }
 
+    /**
+     * Returns a message for each {@link SanityCheck} that has failed although all runs passed. Empty if {@value
+     * Seeds#PROPERTY} overrides the seeds.
+     */
+    public List<String> unchecked() {
+        return totals.unchecked();
+    }
+
     /** Returns the total virtual time of all runs. */
     public Duration simulated() {
         return totals.simulated();
@@ -60,13 +68,13 @@ public final class SimulationResult {
         return runs() - failures().size();
     }
 
-    /** Returns true if all runs passed and every declared probe was reached. */
+    /** Returns true if all runs and sanity checks passed, and every declared probe was reached. */
     public boolean passed() {
-        return failures().isEmpty() && missed.isEmpty();
+        return failures().isEmpty() && missed.isEmpty() && unchecked().isEmpty();
     }
 
     /**
-     * Asserts that all runs passed and every declared probe was reached.
+     * Asserts that all runs and sanity checks passed, and every declared probe was reached.
      *
      * <p>The first {@value #MAX_SHOWN} failing seeds are repeated to write their timelines as HTML and JSON Lines,
      * under {@code target/clusterjar} or {@code build/clusterjar}. The system property
@@ -112,6 +120,7 @@ public final class SimulationResult {
         if (!missed.isEmpty()) {
             out.append("probes never reached: ").append(missed).append('\n');
         }
+        unchecked().forEach(problem -> out.append(problem).append('\n'));
         return out;
     }
 

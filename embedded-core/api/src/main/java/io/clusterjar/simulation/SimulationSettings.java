@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The configuration of a simulation. Never modified once shared. */
 final class SimulationSettings implements Cloneable {
@@ -27,6 +28,11 @@ final class SimulationSettings implements Cloneable {
     DeploymentSpec spec;
     private long specHash;
     FaultSource faults = FaultPlan.NONE;
+
+    /** The faults as configured. {@link #faults} can be the plan that they generate for one seed. */
+    FaultSource declaredFaults = FaultPlan.NONE;
+
+    Set<SanityCheck> waived = Set.of();
     Workload workload = Workload.NONE;
     List<Invariant> invariants = List.of();
     Set<Probe> probes = Set.of();
@@ -37,7 +43,10 @@ final class SimulationSettings implements Cloneable {
     Seeds seeds = Seeds.range(1, 1);
     int parallelism = 1;
     boolean endsWithThreads;
-    Consumer<Progress> onProgress = _ -> {};
+
+    /** Null for the default, which prints the progress of a long sweep. */
+    @Nullable
+    Consumer<Progress> onProgress;
 
     SimulationSettings(DeploymentSpec spec) {
         this.spec = spec;

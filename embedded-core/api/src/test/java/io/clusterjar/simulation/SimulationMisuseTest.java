@@ -160,7 +160,7 @@ class SimulationMisuseTest {
                     run.cluster().network().isolate(run.cluster().node(0));
                     client.get("k");
                 })))
-                .contains("c: GET k was sent to node-1 (127.0.0.1:7000), but no reply arrived within 2s");
+                .contains("c: GET k was sent to node-1 (127.255.255.255:3811), but no reply arrived within 2s");
     }
 
     // ---- Invalid arguments

@@ -41,7 +41,7 @@ public final class FloatingAddress {
         this.targets = List.copyOf(targets);
         this.address = runtime.followsRealTime()
                 ? openPort(ViewPorts.DEFAULT_ENDPOINT).address()
-                : new Address(LOOPBACK, runtime.ports().allocateVirtual(LOOPBACK));
+                : new Address(runtime.defaultHost(), runtime.ports().allocateVirtual(runtime.defaultHost()));
     }
 
     /**

@@ -443,4 +443,9 @@ public abstract class NodeRuntime implements AutoCloseable {
 
     /** Called during a clock advance after each iteration that did work. */
     void onIteration() {}
+
+    /** Returns the host of a server whose configuration names none. */
+    public String defaultHost() {
+        return registry.virtualAddresses().host();
+    }
 }

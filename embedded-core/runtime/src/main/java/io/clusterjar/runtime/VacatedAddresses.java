@@ -14,7 +14,6 @@ import java.util.Map;
  * Used at safepoints only.
  */
 public final class VacatedAddresses {
-    private static final String DEFAULT_HOST = "127.0.0.1";
 
     private final NodeRuntime runtime;
     /** The name under which each address owns its ports and, if it is silent, appears on the virtual network. */
@@ -30,7 +29,8 @@ public final class VacatedAddresses {
      * @param silent true to drop connection attempts, false to refuse them
      */
     public void vacate(String node, Address address, boolean silent) {
-        String endpoint = node + "@" + (address.connectable().host().equals(DEFAULT_HOST) ? address.port() : address);
+        String endpoint =
+                node + "@" + (address.connectable().host().equals(runtime.defaultHost()) ? address.port() : address);
         endpoints.put(address, endpoint);
         reservePorts(address, endpoint, silent);
         if (silent) {

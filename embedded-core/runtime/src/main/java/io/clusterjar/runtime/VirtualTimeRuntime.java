@@ -10,6 +10,7 @@ import io.clusterjar.runtime.simthread.SimThreadRuntime;
 import io.clusterjar.runtime.simthread.SimThreads;
 import io.clusterjar.runtime.simthread.VirtualClient;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -47,7 +48,12 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     private volatile boolean closed;
 
     public VirtualTimeRuntime(long seed) {
+        this(seed, VirtualAddresses.TUTORIAL);
+    }
+
+    public VirtualTimeRuntime(long seed, VirtualAddresses addresses) {
         super(seed, WallAnchor.at(EPOCH_MS), 0, null);
+        registry().setVirtualAddresses(addresses);
     }
 
     /**

@@ -1,35 +1,42 @@
 package io.clusterjar.junit5.internal;
 
-import io.clusterjar.access.simulation.RequiredProbes;
+import io.clusterjar.access.simulation.ProgressLog;
+import io.clusterjar.access.simulation.TestVerdict;
 import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /** One test of a simulated method: a seed or a replay line. */
 public final class SeedInvocation implements TestTemplateInvocationContext {
     private final String name;
     private final SimulationRequest request;
-    private final RequiredProbes probes;
+    private final TestVerdict verdict;
+    private final Consumer<Boolean> progress;
     private final Function<Simulation, PreparedRun> preparer;
     private final Function<SeedInvocation, Extension> runner;
 
     private SeedInvocation(
             String name,
             SimulationRequest request,
-            RequiredProbes probes,
+            TestVerdict verdict,
+            Consumer<Boolean> progress,
             Function<Simulation, PreparedRun> preparer,
             Function<SeedInvocation, Extension> runner) {
         this.name = name;
         this.request = request;
-        this.probes = probes;
+        this.verdict = verdict;
+        this.progress = progress;
         this.preparer = preparer;
         this.runner = runner;
     }
@@ -46,15 +53,23 @@ public final class SeedInvocation implements TestTemplateInvocationContext {
         if (line.isPresent()) {
             String replayLine = line.get();
             return Stream.of(new SeedInvocation(
-                    "replay", request, new RequiredProbes(0), simulation -> simulation.prepare(replayLine), runner));
+                    "replay",
+                    request,
+                    new TestVerdict(0),
+                    _ -> {},
+                    simulation -> simulation.prepare(replayLine),
+                    runner));
         }
         List<Long> seeds = seeds(request, context);
         boolean overridden =
                 SimulatedSeeds.setting(context, SimulatedSeeds.SEED_PARAMETER).isPresent();
-        RequiredProbes probes = new RequiredProbes(overridden ? 0 : seeds.size());
+        TestVerdict verdict = new TestVerdict(overridden ? 0 : seeds.size());
+        ProgressLog log = new ProgressLog(context.getRequiredTestClass().getSimpleName() + "."
+                + context.getRequiredTestMethod().getName());
+        Consumer<Boolean> progress = passed -> log.onSeed(passed, seeds.size());
         return seeds.stream()
                 .map(seed -> new SeedInvocation(
-                        "seed " + seed, request, probes, simulation -> simulation.prepare(seed), runner));
+                        "seed " + seed, request, verdict, progress, simulation -> simulation.prepare(seed), runner));
     }
 
     private static List<Long> seeds(SimulationRequest request, ExtensionContext context) {
@@ -71,9 +86,9 @@ public final class SeedInvocation implements TestTemplateInvocationContext {
         return request;
     }
 
-    /** Fails the last seed of the method if none has reached a probe that the simulation requires. */
+    /** Fails the last seed of the method if the seeds together have missed a probe or a sanity check. */
     public void onPassed(PreparedRun run, SeedResult result) {
-        probes.onPassed(run, result);
+        verdict.onPassed(run, result);
     }
 
     /** Starts the deployment of this test's run. */
@@ -98,6 +113,22 @@ public final class SeedInvocation implements TestTemplateInvocationContext {
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-        return List.of(runner.apply(this));
+        TestWatcher watcher = new TestWatcher() {
+            @Override
+            public void testSuccessful(ExtensionContext context) {
+                progress.accept(true);
+            }
+
+            @Override
+            public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
+                progress.accept(true);
+            }
+
+            @Override
+            public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+                progress.accept(false);
+            }
+        };
+        return List.of(runner.apply(this), watcher);
     }
 }

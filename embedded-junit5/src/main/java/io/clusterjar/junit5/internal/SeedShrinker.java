@@ -1,5 +1,7 @@
 package io.clusterjar.junit5.internal;
 
+import io.clusterjar.Timeline;
+import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
@@ -32,10 +34,11 @@ public final class SeedShrinker {
     static String shrink(Simulation simulation, SeedResult result, ExtensionContext context) {
         try {
             Shrunk shrunk = simulation.shrink(result);
-            String description = describe(shrunk);
+            Timeline timeline = shrunk.simulation().timelineOf(shrunk.after());
+            String description = describe(shrunk) + describeCalls(timeline);
             List<String> page = FailedTests.ofShrunk(result.seed(), context)
                     .writePage(
-                            shrunk.simulation().timelineOf(shrunk.after()),
+                            timeline,
                             SeedReport.cause(shrunk.after().violation().orElseThrow()),
                             description);
             return page.isEmpty() ? description : description + page.getFirst() + "\n";
@@ -61,6 +64,11 @@ public final class SeedShrinker {
                 .forEach(step -> out.append("  fault ").append(step).append('\n'));
         shrunk.deploymentChange().ifPresent(change -> out.append(change).append('\n'));
         return out.toString();
+    }
+
+    private static String describeCalls(Timeline timeline) {
+        List<String> calls = AppWorkload.callsAroundFaults(timeline);
+        return calls.isEmpty() ? "" : "calls around these faults:\n  " + String.join("\n  ", calls) + "\n";
     }
 
     /** Returns the failure on one line. Its values can differ from those of the original run. */

@@ -1,11 +1,11 @@
 package io.clusterjar.junit5.internal;
 
 import io.clusterjar.DeploymentBuilder;
-import io.clusterjar.access.Handles;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.frameworks.DeploymentDescription;
 import io.clusterjar.junit5.SimulationSetup;
+import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.lang.annotation.Annotation;
@@ -13,7 +13,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -30,7 +29,8 @@ public record SimulationRequest(
         String faults,
         String duration,
         List<Class<? extends Invariant>> invariants,
-        List<Class<? extends SimulationSetup>> setup) {
+        List<Class<? extends SimulationSetup>> setup,
+        List<SanityCheck> waived) {
     private static final Duration DURATION_WITH_FAULTS = Duration.ofMinutes(1);
     private static final Duration DURATION_WITHOUT_FAULTS = Duration.ofHours(1);
 
@@ -42,31 +42,16 @@ public record SimulationRequest(
 
     /** Builds the simulation, without a workload. */
     public Simulation simulation() {
-        return simulation(_ -> {});
-    }
-
-    /** Like {@link #simulation}, but rejects {@code tls()}, for clients that would otherwise seem to use it. */
-    public Simulation simulationWithoutTls() {
-        return simulation(builder -> {
-            if (Handles.requestsTls(builder)) {
-                throw new IllegalArgumentException("a customizer calls tls(), but simulated nodes accept only plain"
-                        + " connections. Remove the call, and test TLS in real time, for example with @RedisCluster");
-            }
-        });
-    }
-
-    private Simulation simulation(Consumer<DeploymentBuilder<?>> check) {
         try {
-            DeploymentBuilder<?> builder = deployment.get().builder(ReflectiveFactory::newInstance);
-            check.accept(builder);
-            return build(builder);
+            return build(deployment.get().builder(ReflectiveFactory::newInstance));
         } catch (RuntimeException e) {
             throw invalid(e);
         }
     }
 
     private Simulation build(DeploymentBuilder<?> builder) {
-        Simulation simulation = Simulation.of(builder.spec()).endsWithThreads();
+        Simulation simulation =
+                Simulation.of(builder.spec()).endsWithThreads().waive(waived.toArray(SanityCheck[]::new));
         if (!faults.isBlank()) {
             simulation = simulation.faults(FaultSource.parse(faults.trim()));
         }

@@ -12,6 +12,7 @@ import io.clusterjar.agent.SimulatedApplication;
 import io.clusterjar.junit5.SimulationSetup;
 import io.clusterjar.simulation.Probe;
 import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ class CallReportTest {
         assertThat(Counter.post("app")).isEqualTo(other.join());
     }
 
-    @SimulatedApplication(value = Counter.class, deployment = STANDALONE, seeds = "1")
+    @SimulatedApplication(value = Counter.class, deployment = STANDALONE, seeds = "1", waive = SanityCheck.COMMANDS)
     void shouldKeepSecretsOutOfTheLastCalls(Instance app, Run run) {
         try (Jedis jedis = new Jedis(HostAndPort.from(app.redis().nodes().get(0)))) {
             jedis.aclSetUser("till", ">hunter2");

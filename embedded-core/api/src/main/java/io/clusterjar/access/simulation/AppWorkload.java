@@ -1,5 +1,6 @@
 package io.clusterjar.access.simulation;
 
+import io.clusterjar.Timeline;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.AppInstances;
@@ -15,6 +16,11 @@ import java.util.List;
 public interface AppWorkload extends Workload {
     /** Returns the client names of the instances, which are the same in every run. */
     List<String> instanceNames();
+
+    /** Returns true if a test drives the instances. Otherwise their own work is the workload, until the run ends. */
+    default boolean hasScenario() {
+        return false;
+    }
 
     /**
      * Ends the instances, so that their writes cannot keep the deployment from converging. Called on the run's owner
@@ -37,5 +43,10 @@ public interface AppWorkload extends Workload {
     /** Returns the instances of a run. */
     static AppInstances instancesOf(Run run) {
         return Handles.deployment(run.deployment()).instances();
+    }
+
+    /** Describes the calls around the faults of the run that a timeline shows; see {@link AppCalls}. */
+    static List<String> callsAroundFaults(Timeline timeline) {
+        return Handles.deployment(timeline).instances().calls().describeAroundFaults();
     }
 }

@@ -42,12 +42,16 @@ final class FixtureLoader implements DataLoader {
     private final DataFile file;
     private final ServerConfig config;
     private final Fixture fixture;
+
+    /** True in virtual time, where random faults restart nodes that would have the dump in production. */
+    private final boolean alwaysSaves;
     /** The warnings that were logged. Each reset loads the file again. */
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable RuntimeException resetFailure;
 
-    FixtureLoader(DataFile file, ServerConfig config) {
+    FixtureLoader(DataFile file, ServerConfig config, boolean alwaysSaves) {
+        this.alwaysSaves = alwaysSaves;
         this.config = config;
         this.file = file;
         fixture = Fixture.of(file);
@@ -155,7 +159,7 @@ final class FixtureLoader implements DataLoader {
 
     private void commit(ManagedNode node, DataImport data) {
         try {
-            data.commit();
+            data.commit(alwaysSaves);
         } catch (UncheckedIOException | RdbRejectedException e) {
             throw new FixtureException(file.name() + ": " + node.name() + ": " + e.getMessage(), e);
         }

@@ -15,9 +15,9 @@ public record InitialData(UserFile location) implements DataLoader.Source {
     private static final String DEFAULT_AOF_DIRECTORY = "appendonlydir";
 
     @Override
-    public DataLoader open(ServerConfig config) {
+    public DataLoader open(ServerConfig config, boolean alwaysSaves) {
         try {
-            return new FixtureLoader(file(), config);
+            return new FixtureLoader(file(), config, alwaysSaves);
         } catch (IllegalArgumentException e) {
             throw new FixtureException(String.valueOf(e.getMessage()), e);
         }

@@ -53,6 +53,7 @@ public final class Deployment {
     private final List<HeldMigration> heldMigrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ControlPlane controlPlane;
     private volatile @Nullable AppInstances instances;
+    private volatile boolean addressRead;
 
     public Deployment(Launcher launcher, Function<Deployment, DeploymentTopology> topologyOf) {
         this.launcher = launcher;
@@ -426,5 +427,14 @@ public final class Deployment {
             await().until("the replicas have the initial data", topology::replicated);
         }
         topology.propagateTopology();
+    }
+
+    /** Records that the test has asked for the port of a server. */
+    public void onAddressRead() {
+        addressRead = true;
+    }
+
+    public boolean wasAddressRead() {
+        return addressRead;
     }
 }

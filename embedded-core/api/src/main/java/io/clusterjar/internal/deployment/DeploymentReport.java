@@ -66,6 +66,10 @@ public final class DeploymentReport {
                     calls.hits().values().stream()
                             .map(hit -> hit.call().describe())
                             .toList());
+            List<String> around = calls.describeAroundFaults();
+            if (!around.isEmpty()) {
+                appendSection(out, "calls around the faults", around);
+            }
             appendSection(out, "last calls", calls.describeRecent());
         }
         out.append("time: ").append(deployment.clock().now());

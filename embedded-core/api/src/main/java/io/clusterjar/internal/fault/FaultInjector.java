@@ -181,12 +181,13 @@ public final class FaultInjector {
             return injected;
         }
         List<Server> receivers = targets.servers(nodes);
-        return new HealedBy(resolved, () -> {
+        Fault healing = new HealedBy(resolved, () -> {
             injected.close();
             receivers.stream()
                     .filter(node -> injected.rule().hasKilled(node.managedNode()))
                     .forEach(NodeFaults::restart);
         });
+        return new RequestStep(healing, injected);
     }
 
     // ---- nodes

@@ -9,14 +9,18 @@ public interface DataLoader {
 
     /** An immutable description of initial data. Its text form is part of that of the deployment. */
     interface Source {
-        /** Opens the data for nodes with this configuration. Throws if it is missing. */
-        DataLoader open(ServerConfig config);
+        /**
+         * Opens the data for nodes with this configuration. Throws if it is missing.
+         *
+         * @param alwaysSaves true to store the data on the disks of nodes without persistence too
+         */
+        DataLoader open(ServerConfig config, boolean alwaysSaves);
     }
 
     /** Opens the initial data of a deployment, if it has any. */
-    static DataLoader of(LaunchSpec spec) {
+    static DataLoader of(LaunchSpec spec, boolean isVirtualTime) {
         Source source = spec.initialData();
-        return source == null ? NONE : source.open(spec.definitions().getFirst().config());
+        return source == null ? NONE : source.open(spec.definitions().getFirst().config(), isVirtualTime);
     }
 
     /**

@@ -73,7 +73,7 @@ public final class Launcher implements AutoCloseable {
     public static Launcher start(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
         Launcher launcher = new Launcher(spec, runtime, layout);
         try {
-            launcher.data = DataLoader.of(spec);
+            launcher.data = DataLoader.of(spec, !runtime.followsRealTime());
             Disk disk = spec.disks().deploymentDisk(spec.fileAccess()).orElse(null);
             if (disk != null) {
                 launcher.files = new DeploymentFiles(disk, launcher.roster, layout);
@@ -102,7 +102,8 @@ public final class Launcher implements AutoCloseable {
 
     /** Creates a stopped node and opens its disk. */
     private ManagedNode createNode(int index, NodeDefinition definition) {
-        return new ManagedNode(index, definition, spec.openDisk(definition, runtime.memory()));
+        return new ManagedNode(
+                index, definition.onDefaultHost(runtime.defaultHost()), spec.openDisk(definition, runtime.memory()));
     }
 
     private ManagedNode createAddedNode(int index) {

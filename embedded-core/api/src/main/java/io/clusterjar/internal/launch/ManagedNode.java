@@ -18,6 +18,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.disk.FaultyDisk;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,9 @@ public final class ManagedNode {
         if (connectable == null) {
             return false;
         }
-        if (connectable.equals(address().connectable())) {
+        String replaced = VirtualAddresses.UNREACHABLE.replaceDefault(connectable.host());
+        if (connectable.equals(address().connectable())
+                || address().equals(new Address(replaced, connectable.port()))) {
             return true;
         }
         return redis != null

@@ -12,6 +12,9 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.sentinel.SentinelEnvironment;
 import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.util.Bytes;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +119,20 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
                 && !new Address(config.localHosts().covering(host).getFirst(), 0).isLoopback()
                 && config.flag(ConfigKey.PROTECTED_MODE)
                 && DefaultUser.isNoPass(config);
+    }
+
+    /** Returns a copy that listens on {@code host} instead of the default loopback address and the wildcard. */
+    NodeDefinition onDefaultHost(String host) {
+        if (host.equals(LOOPBACK) || !address.connectable().host().equals(LOOPBACK)) {
+            return this;
+        }
+        ServerConfig moved = config.copy();
+        moved.set(
+                ConfigKey.BIND,
+                Stream.of(config.text(ConfigKey.BIND).split(" "))
+                        .map(each -> List.of(LOOPBACK, "0.0.0.0", "*").contains(each) ? host : each)
+                        .collect(Collectors.joining(" ")));
+        return new NodeDefinition(kind, name, moved, new Address(host, address.port()), factory);
     }
 
     NodeDefinition with(ServerConfig other) {

@@ -31,8 +31,10 @@ public final class Proxies {
      * @throws UncheckedIOException if a port is in use; nothing is left running
      */
     public ManagedNode open(NodeDefinition definition) {
-        ManagedNode node =
-                new ManagedNode(ManagedNode.NO_INDEX, definition, new MemoryDisk(definition.name(), runtime.memory()));
+        ManagedNode node = new ManagedNode(
+                ManagedNode.NO_INDEX,
+                definition.onDefaultHost(runtime.defaultHost()),
+                new MemoryDisk(definition.name(), runtime.memory()));
         runtime.atSafepoint(() -> {
             lifecycle.launch(node);
             present.add(node);

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.intercept.CommandOutcomes;
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.JournalText;
@@ -43,6 +44,7 @@ public final class RequestRuleRegistry {
     private final Map<JournalBuffer, WeakReference<Object>> logs = new LinkedHashMap<>();
 
     private @Nullable Consumer<ManagedNode> killListener;
+    private @Nullable CommandOutcomes outcomes;
 
     /** An installed request rule. Closing it removes the rule, and must be done at a safepoint. */
     public final class InstalledRule implements InjectedFault {
@@ -184,6 +186,12 @@ public final class RequestRuleRegistry {
                 text(exchange).substring(PLANE.length()) + " -> " + JournalText.reply(exchange));
     }
 
+    /** Passes the outcomes of all further requests to {@code tally}. Only for virtual time. */
+    public void setOutcomes(CommandOutcomes tally) {
+        outcomes = tally;
+        installOnAll();
+    }
+
     private void installOnAll() {
         launcher.nodes().forEach(this::installOn);
     }
@@ -199,6 +207,7 @@ public final class RequestRuleRegistry {
                 applicable,
                 List.copyOf(logs.keySet()),
                 managedNode.failedRequests(),
+                outcomes,
                 launcher.runtime().time().nowNsSupplier()));
     }
 }

@@ -139,6 +139,18 @@ public final class DeploymentSummary {
                 STEPS_WEIGHT);
     }
 
+    /** Returns the calls around the faults of a simulated application, if it has had only a few. */
+    public static Optional<Section> callsAroundFaults(Deployment deployment) {
+        List<String> lines = deployment.allInstances().isEmpty()
+                ? List.of()
+                : deployment.instances().calls().describeAroundFaults();
+        List<Item> items = new ArrayList<>();
+        lines.forEach(line -> items.add(new Item(line, -items.size())));
+        return items.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Section("calls around the faults", "calls around the faults", items, CALLS_WEIGHT));
+    }
+
     /** Returns the last calls of a simulated application, if it has made any. Prefers the latest. */
     public static Optional<Section> calls(Deployment deployment) {
         List<Item> items = new ArrayList<>();

@@ -43,7 +43,7 @@ public final class ReportText {
     }
 
     /** Returns the count with its regular noun, such as {@code 2 faults}. */
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -152,7 +152,8 @@ class SettledAtStartTest {
                 .masters(1)
                 .config("cluster-announce-port", "7777")
                 .startStepped(1)) {
-            assertThat(TopologyReports.of(cluster).get("node-1 CLUSTER SLOTS")).contains("127.0.0.1, 7777");
+            assertThat(TopologyReports.of(cluster).get("node-1 CLUSTER SLOTS"))
+                    .contains(cluster.node(0).host() + ", 7777");
         }
     }
 

@@ -14,12 +14,13 @@ final class JsonReport {
     /** Returns one line of JSON. */
     static String of(Outcome outcome) {
         ObjectNode root = Json.object()
-                .put("passed", outcome.failures().isEmpty())
+                .put("passed", outcome.passed())
                 .put("runs", outcome.runs())
                 .put("failed", outcome.failures().size())
                 .put("simulatedMs", outcome.simulated().toMillis())
                 .put("elapsedMs", outcome.elapsed().toMillis())
                 .put("remark", outcome.remark());
+        outcome.unchecked().forEach(root.putArray("unchecked")::add);
         ObjectNode coverage = root.putObject("coverage");
         outcome.coverage().forEach(coverage::put);
         ArrayNode failures = root.putArray("failures");

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param elapsed the real time of all runs, without shrinking
  * @param coverage the number of runs that reached each probe
  * @param failures the failed runs, ordered by seed
+ * @param unchecked the sanity checks that have failed although all runs passed
  * @param remark how a replay differed from the original run, or null
  */
 record Outcome(
@@ -21,4 +22,9 @@ record Outcome(
         Duration elapsed,
         Map<String, Long> coverage,
         List<Failure> failures,
-        @Nullable String remark) {}
+        List<String> unchecked,
+        @Nullable String remark) {
+    boolean passed() {
+        return failures.isEmpty() && unchecked.isEmpty();
+    }
+}

@@ -6,6 +6,7 @@ import io.clusterjar.check.Invariants;
 import io.clusterjar.cli.support.PlanFile;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -66,6 +67,13 @@ final class ScenarioOptions {
             description = "Checks of the workload's data: ${COMPLETION-CANDIDATES}.")
     private List<Check> checks = new ArrayList<>();
 
+    @Option(
+            names = "--waive",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Checks that the seeds have tested something to turn off: faults, steps, commands, history.")
+    private List<SanityCheck> waived = new ArrayList<>();
+
     boolean needsRequestRecording() {
         return checks.contains(Check.NO_LOST_WRITES);
     }
@@ -78,7 +86,8 @@ final class ScenarioOptions {
                 .faults(faultSource())
                 .workload(workload.workload())
                 .load(clientCount(), 1)
-                .invariants(invariants);
+                .invariants(invariants)
+                .waive(waived.toArray(SanityCheck[]::new));
     }
 
     String describeChecks(DeploymentSpec spec) {

@@ -9,6 +9,7 @@ import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.Simulation;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -36,7 +38,8 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         description = {
             "Run a deterministic simulation over many seeds, and shrink failures.",
-            "Each seed runs a deployment in virtual time with generated faults. Exits with 1 if a seed fails."
+            "Each seed runs a deployment in virtual time with generated faults. Exits with 1 if a seed fails,"
+                    + " or if the seeds have tested nothing."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -122,7 +125,7 @@ public final class SimulateCommand implements Callable<Integer> {
         } else {
             new TextReport(context.out(), line -> ReplayCommand.of(parsed, line)).print(outcome, details);
         }
-        return outcome.failures().isEmpty() ? 0 : 1;
+        return outcome.passed() ? 0 : 1;
     }
 
     private void checkOptions(ParseResult parsed) {
@@ -173,11 +176,23 @@ public final class SimulateCommand implements Callable<Integer> {
             result = simulation.onProgress(progress).run();
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
+        List<String> unchecked = result.unchecked().stream()
+                .map(SimulateCommand::withOptionNames)
+                .toList();
         List<Failure> failures = new ArrayList<>();
         for (SeedResult run : result.failures()) {
             failures.add(failures.size() < details ? examine(configured, run) : new Failure(run, null, null));
         }
-        return new Outcome(result.runs(), result.simulated(), elapsed, result.coverage(), failures, null);
+        return new Outcome(result.runs(), result.simulated(), elapsed, result.coverage(), failures, unchecked, null);
+    }
+
+    private static String withOptionNames(String message) {
+        String text = message;
+        for (SanityCheck check : SanityCheck.values()) {
+            text = text.replace(
+                    "waive SanityCheck." + check, "pass --waive " + check.name().toLowerCase(Locale.ROOT));
+        }
+        return text;
     }
 
     private void printSetting(String name, String value) {
@@ -194,7 +209,13 @@ public final class SimulateCommand implements Callable<Integer> {
                 ? List.of()
                 : List.of(new Failure(run, null, details == 0 ? null : writeTimeline(simulation, run, "-replay")));
         return new Outcome(
-                1, run.violatedAt(), elapsed, coverage, failures, run.remark().orElse(null));
+                1,
+                run.violatedAt(),
+                elapsed,
+                coverage,
+                failures,
+                List.of(),
+                run.remark().orElse(null));
     }
 
     private Failure examine(Simulation simulation, SeedResult run) {

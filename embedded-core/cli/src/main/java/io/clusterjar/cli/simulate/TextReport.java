@@ -46,7 +46,9 @@ final class TextReport {
         if (outcome.remark() != null && !failures.isEmpty()) {
             out.println(Text.lines(outcome.remark()));
         }
-        out.println((failures.isEmpty() ? "PASSED: " : "FAILED: " + failures.size() + " of ")
+        outcome.unchecked().forEach(problem -> out.println(Text.line(problem)));
+        String failed = failures.isEmpty() ? "FAILED: nothing was tested in " : "FAILED: " + failures.size() + " of ";
+        out.println((outcome.passed() ? "PASSED: " : failed)
                 + Text.count(outcome.runs(), "seed") + ", " + time(outcome.simulated()) + " of virtual time in "
                 + time(outcome.elapsed()));
     }

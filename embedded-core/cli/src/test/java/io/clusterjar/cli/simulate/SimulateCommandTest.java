@@ -59,8 +59,18 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldFailWhenNoSeedHasAFaultUnlessThatIsWaived() {
+        Result result = simulate("--seeds 1..2 --duration 2s");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out()).contains("No fault met the workload", "pass --waive faults", "FAILED");
+        assertThat(simulate("--seeds 1..2 --duration 2s --waive faults").exitCode())
+                .isZero();
+    }
+
+    @Test
     void shouldPrintPlainProgressWhenTheOutputIsNotATerminal() {
-        Result result = simulate("--seeds 1..2 --duration 2s --server-version valkey-8.1 --masters 4");
+        Result result = simulate("--seeds 1..2 --duration 2s --faults none --server-version valkey-8.1 --masters 4");
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).contains("valkey-8.1 cluster, 4 masters", "PASSED: 2 seeds");

@@ -1,9 +1,11 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.Redaction;
+import io.clusterjar.engine.intercept.CommandOutcomes;
 import io.clusterjar.engine.intercept.FailedRequests;
 import io.clusterjar.engine.intercept.JournalRecord.Source;
 import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import java.util.function.Function;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *       lost writes.
  *   <li>{@link RequestJournal} copies requests and replies for each open journal.
  *   <li>{@link FailedRequests} keeps the shape of the requests that another version may support.
+ *   <li>{@link CommandOutcomes} finds the commands of a simulation that never work.
  * </ul>
  */
 final class RequestCapture {
@@ -33,6 +36,9 @@ final class RequestCapture {
     /** Null outside a test deployment. */
     private @Nullable FailedRequests failed;
 
+    /** Null outside a simulation. */
+    private @Nullable CommandOutcomes outcomes;
+
     RequestCapture(NodeEnvironment env, NodeRole role) {
         this.env = env;
         this.role = role;
@@ -44,6 +50,7 @@ final class RequestCapture {
 
     void setRules(RequestRules rules, Function<Connection, String> libraries) {
         failed = rules.failed();
+        outcomes = rules.outcomes();
         if (rules.isEmpty()) {
             journal = null;
         } else if (journal == null) {
@@ -81,6 +88,12 @@ final class RequestCapture {
     void onCommand(Request request, int replyStart, boolean outermost, boolean changed) {
         if (journal != null && !outermost && replyStart >= 0) {
             journal.addNested(request.caller(), request.command(), request.args(), replyStart);
+        }
+        if (outcomes != null
+                && !outermost
+                && replyStart >= 0
+                && !request.caller().isNested()) {
+            addOutcome(outcomes, request.client(), request.args(), replyStart); // in a transaction
         }
         if (recorder != null && changed) {
             recorder.onChange(request, outermost);
@@ -146,11 +159,27 @@ final class RequestCapture {
 
     /** Called when the reply to a request is in the client's buffer, from {@code start} to {@code end}. */
     void onReply(Connection client, @Nullable Command command, Args args, int start, int end) {
+        if (outcomes != null
+                && end > start
+                && (!client.session.inTransaction() || client.out.buffer()[start] == '-')) {
+            addOutcome(outcomes, client, args, start);
+        }
         if (recorder != null) {
             recorder.onReply(client, command, args, start, end);
         }
         if (journal != null) {
             journal.add(client, Source.CLIENT, command, args, client.out, start, end);
+        }
+    }
+
+    private static void addOutcome(CommandOutcomes outcomes, Connection client, Args args, int start) {
+        Stream stream = client.stream();
+        if (client.session.isAdministrative() || args.count() == 0) {
+            return;
+        } else if (client.kind() == Caller.Kind.IN_PROCESS) {
+            outcomes.addDirect();
+        } else if (client.kind() == Caller.Kind.CLIENT && stream != null && outcomes.isClient(stream.peerEndpoint())) {
+            outcomes.add(args, client.out, start);
         }
     }
 

@@ -66,16 +66,18 @@ public final class DataImport {
     /**
      * Installs the new data and writes it to the AOF, or else to the RDB file if there are save points.
      *
+     * @param alwaysSaves true to write the RDB file also without save points
      * @throws java.io.UncheckedIOException if it cannot be written
      * @throws io.clusterjar.engine.persistence.rdb.RdbRejectedException if one of the last keys is a duplicate
      */
-    public void commit() {
+    public void commit(boolean alwaysSaves) {
         loader.flush();
         committed = true;
         engine.dataset().replace(keys, functions, engine.blockedClients());
         engine.blockedClients().onDataReset();
         startup.complete();
-        if (!persist()) {
+        boolean needsDump = alwaysSaves && !config.flag(ConfigKey.APPENDONLY) && config.savePoints().length == 0;
+        if (!(needsDump ? saving.saveImported() : persist())) {
             throw Disk.failure("cannot write the data to the node's disk; see the log");
         }
     }

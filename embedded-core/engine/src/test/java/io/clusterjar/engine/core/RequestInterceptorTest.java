@@ -24,7 +24,8 @@ class RequestInterceptorTest {
         fixture.engine()
                 .dispatcher()
                 .setRequestRules(
-                        new RequestRules("node-1", rules, List.of(logs), new FailedRequests(), () -> 0), each -> "");
+                        new RequestRules("node-1", rules, List.of(logs), new FailedRequests(), null, () -> 0),
+                        each -> "");
     }
 
     private static RequestRule rule(RequestAction action) {

@@ -18,7 +18,6 @@ import java.util.function.BiFunction;
 /** Allocates client ports whose cluster bus port is also valid and unused. */
 public final class PortAllocator {
     private static final int MAX_TRIES = 200;
-    private static final int FIRST_VIRTUAL_PORT = 7_000;
     /** The highest port whose bus port is in range. */
     private static final int LAST_PORT = Address.MAX_PORT - Address.BUS_PORT_OFFSET;
     /** Offset from a port that is too high to one whose bus port is in range and differs from the original. */
@@ -46,7 +45,7 @@ public final class PortAllocator {
 
     /** Returns a free port on the virtual network. */
     public int allocateVirtual(String host) {
-        for (int port = FIRST_VIRTUAL_PORT; port <= LAST_PORT; port++) {
+        for (int port = registry.virtualAddresses().firstPort(); port <= LAST_PORT; port++) {
             if (reserve(host, port)) {
                 return port;
             }

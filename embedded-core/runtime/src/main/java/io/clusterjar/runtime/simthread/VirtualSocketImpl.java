@@ -2,6 +2,7 @@ package io.clusterjar.runtime.simthread;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketOption;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -48,7 +50,13 @@ public final class VirtualSocketImpl extends SocketImpl {
         address = target.getAddress();
         port = target.getPort();
         localport = connection.localPort();
-        connection.awaitConnect(timeoutMs);
+        try {
+            connection.awaitConnect(timeoutMs);
+        } catch (SocketTimeoutException e) {
+            throw e;
+        } catch (InterruptedIOException e) {
+            throw new SocketException("Closed by interrupt", e);
+        }
     }
 
     /** Takes the oldest pending connection of a listener. */

@@ -17,6 +17,17 @@ public final class ListenerRegistry {
     private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
     private final Map<Address, Supplier<Address>> routes = new ConcurrentHashMap<>();
     private volatile LocalHosts localHosts = LocalHosts.NONE;
+    private volatile VirtualAddresses virtualAddresses = VirtualAddresses.TUTORIAL;
+
+    /** Sets the default addresses in virtual time. Loopback then leads there. Called before the first listener opens. */
+    public void setVirtualAddresses(VirtualAddresses addresses) {
+        virtualAddresses = addresses;
+    }
+
+    /** Returns the default addresses. In real time, their host is 127.0.0.1. */
+    public VirtualAddresses virtualAddresses() {
+        return virtualAddresses;
+    }
 
     /** Sets the hosts that lead to the listeners which cover them. Called before the first listener opens. */
     public void setLocalHosts(LocalHosts hosts) {
@@ -127,8 +138,10 @@ public final class ListenerRegistry {
                         && WILDCARD_HOSTS.stream().anyMatch(host -> entries.containsKey(new Address(host, at.port()))));
     }
 
-    private static Address canonical(Address at) {
-        return at.isWildcard() ? at : at.connectable();
+    private Address canonical(Address at) {
+        return at.isWildcard()
+                ? at
+                : new Address(virtualAddresses.replaceDefault(at.connectable().host()), at.port());
     }
 
     /** A registered listener. It stays registered after it closes, so that connections to its address are refused. */

@@ -116,7 +116,7 @@ final class ClientLink implements StreamHandler {
         byte[] bytes = (sent.text + "\n").getBytes(StandardCharsets.UTF_8);
         requestBytes = bytes.length;
         process.scheduler().runtime().trace().bytes(process.name(), task.name(), "sends SQL", bytes, 0, bytes.length);
-        if (calls.onSent(sent, task.name())) {
+        if (calls.onSent(sent, task.label())) {
             stream.write(bytes, 0, bytes.length);
         } else {
             drop();

@@ -95,12 +95,11 @@ record DatabaseUrl(String name, String text, Properties properties, int networkT
         String mode = settings.getOrDefault("MODE", "MODE=" + properties.getProperty("MODE", ""));
         long timeout = Long.parseLong(value);
         if (timeout > 0 && mode.equals("MODE=")) {
-            JdbcHooks.warn(
+            throw JdbcHooks.refuse(
                     Objects.requireNonNull(Task.current()),
-                    "socketTimeout=" + value + " has no effect on the"
-                            + " simulated database, because its unit depends on the driver. Add MODE=PostgreSQL (seconds) or"
-                            + " MODE=MySQL (milliseconds) to the URL");
-            return 0;
+                    "set socketTimeout=" + value
+                            + ", whose unit depends on the driver. Add MODE=PostgreSQL (seconds) or"
+                            + " MODE=MySQL (milliseconds) to the URL. The connection was opened");
         }
         return (int) Math.min(Integer.MAX_VALUE, mode.equalsIgnoreCase("MODE=PostgreSQL") ? timeout * 1000 : timeout);
     }

@@ -50,7 +50,7 @@ final class Drivers {
         }
     }
 
-    /** Registers the driver of another database, so that a pool finds it before the refusal or the warning. */
+    /** Registers the driver of another database, so that a pool finds it before the refusal. */
     void load(OtherDatabase database) {
         load(driver -> database.hasDriver(driver.getName()));
     }

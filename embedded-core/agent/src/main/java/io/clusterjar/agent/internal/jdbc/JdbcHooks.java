@@ -1,8 +1,9 @@
 package io.clusterjar.agent.internal.jdbc;
 
-import io.clusterjar.agent.internal.loader.ApplicationLoader;
+import io.clusterjar.access.simulation.RunEvidence;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.rewrite.Rules;
+import io.clusterjar.simulation.SanityCheck;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks in JDBC drivers. They send connections to in-memory H2 to the run's {@link Database}, and refuse database
- * servers. Any other embedded database runs as an ordinary library, with a warning.
+ * servers. Any other embedded database runs as an ordinary library if the test waives that.
  */
 public final class JdbcHooks {
     private static final String CONNECT = ".connect(Ljava/lang/String;Ljava/util/Properties;)Ljava/sql/Connection;";
@@ -78,7 +79,7 @@ public final class JdbcHooks {
         } else if (url.startsWith(DatabaseUrl.H2 + "tcp:") || url.startsWith(DatabaseUrl.H2 + "ssl:")) {
             throw refuse(task, OtherDatabase.refusalOfH2Server());
         } else if (!H2.isSupported(driver.getClass().getClassLoader())) {
-            warn(task, OtherDatabase.warning("H2 1.x", ""));
+            refuseUnlessWaived(task, OtherDatabase.limitation("H2 1.x", ""));
             return false;
         }
         return url.startsWith(DatabaseUrl.IN_MEMORY);
@@ -103,11 +104,11 @@ public final class JdbcHooks {
     public static void onSession() {
         Task task = Task.running();
         if (task != null && !Database.isServer(task.process())) {
-            warn(
+            refuseUnlessWaived(
                     task,
                     isCalledFrom(List.of("org.h2.jdbc."))
-                            ? OtherDatabase.warning("H2 in a file, or through XA or JdbcConnectionPool", "")
-                            : OtherDatabase.warningOfR2dbc());
+                            ? OtherDatabase.limitation("H2 in a file, or through XA or JdbcConnectionPool", "")
+                            : OtherDatabase.limitationOfR2dbc());
         }
     }
 
@@ -148,7 +149,7 @@ public final class JdbcHooks {
         } else if (!other.isEmbedded()) {
             throw refuse(task, other.refusal());
         }
-        warn(task, other.warning());
+        refuseUnlessWaived(task, other.limitation());
         Drivers.of(task).load(other);
     }
 
@@ -178,9 +179,10 @@ public final class JdbcHooks {
         }
     }
 
-    static void warn(Task task, String message) {
-        if (Drivers.of(task).loader() instanceof ApplicationLoader loader) {
-            loader.warnOnce(message);
+    /** Fails the run, unless the test accepts that its database differs from the one in production. */
+    static void refuseUnlessWaived(Task task, String reason) {
+        if (!RunEvidence.of(task.process().scheduler().run()).isWaived(SanityCheck.DATABASE)) {
+            throw refuse(task, reason + "\n" + RunEvidence.howToWaive(SanityCheck.DATABASE) + ". The call was made");
         }
     }
 

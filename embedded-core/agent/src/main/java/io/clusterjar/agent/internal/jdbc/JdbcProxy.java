@@ -38,7 +38,6 @@ final class JdbcProxy implements InvocationHandler {
         final ClientLink link;
         final Schemas.Catalog catalog;
         final TransactionRules rules;
-        final SqlWarnings warnings;
         int networkTimeoutMs;
         int objects;
         boolean autoCommit = true;
@@ -46,11 +45,10 @@ final class JdbcProxy implements InvocationHandler {
         /** False if the server is known to have no open transaction, so that a commit needs no round trip. */
         boolean inTransaction;
 
-        Shared(ClientLink link, Schemas.Catalog catalog, TransactionRules rules, SqlWarnings warnings) {
+        Shared(ClientLink link, Schemas.Catalog catalog, TransactionRules rules) {
             this.link = link;
             this.catalog = catalog;
             this.rules = rules;
-            this.warnings = warnings;
         }
     }
 
@@ -94,8 +92,7 @@ final class JdbcProxy implements InvocationHandler {
             throw e;
         }
         TransactionRules rules = (TransactionRules) nonNull(opened);
-        Shared shared = new Shared(
-                link, catalog, rules, SqlWarnings.of(database.scheduler().run()));
+        Shared shared = new Shared(link, catalog, rules);
         shared.networkTimeoutMs = url.networkTimeoutMs();
         shared.autoCommit = rules.connection().getAutoCommit();
         return (Connection) new JdbcProxy(shared, Connection.class, rules.connection(), null, "").proxy;
@@ -190,10 +187,10 @@ final class JdbcProxy implements InvocationHandler {
      * and omits the rollback that it would send to PostgreSQL.
      */
     private void onCompileError(String text, SQLException error) throws SQLException {
-        if (SqlWarnings.isProbe(text)) {
+        if (SqlDifferences.isProbe(text)) {
             return;
         }
-        shared.warnings.onError(text, error);
+        SqlDifferences.onError(text, error);
         if (!shared.autoCommit && shared.rules.abortsOnError()) {
             shared.inTransaction = true;
             send(new Request(Request.Type.CONTROL, "ABORT, because a statement was invalid", _ -> {
@@ -267,11 +264,11 @@ final class JdbcProxy implements InvocationHandler {
         try {
             Object result = send(request);
             if (request.outdated) {
-                shared.warnings.onOutdatedSnapshot(text);
+                SqlDifferences.onOutdatedSnapshot(text);
             }
             return result instanceof ResultSet && request.snapshotRows != null ? request.snapshotRows : result;
         } catch (SQLException e) {
-            if (SqlWarnings.isCompileError(e)) {
+            if (SqlDifferences.isCompileError(e)) {
                 onCompileError(text, e);
             }
             throw shared.catalog.explain(e, statement, shared.link.process());

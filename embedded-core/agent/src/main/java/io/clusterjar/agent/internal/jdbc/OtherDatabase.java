@@ -100,21 +100,21 @@ enum OtherDatabase {
                 + "\nThe connection was opened";
     }
 
-    String warning() {
-        return warning(product, settings);
+    String limitation() {
+        return limitation(product, settings);
     }
 
-    static String warning(String product, String settings) {
+    static String limitation(String product, String settings) {
         return notSimulated(product) + remedy(settings);
     }
 
-    static String warningOfR2dbc() {
+    static String limitationOfR2dbc() {
         return notSimulated("H2 through R2DBC")
                 + " No setting changes that. Delete the rows at the start of each test, or replace the repositories with fakes";
     }
 
     private static String notSimulated(String product) {
-        return "A simulated application uses " + product + ", which is not simulated. Threads do not switch in its"
+        return "used " + product + ", which is not simulated. Threads do not switch in its"
                 + " statements, so the test cannot find races in the database. Its data and locks also"
                 + " outlive an instance and a seed.";
     }

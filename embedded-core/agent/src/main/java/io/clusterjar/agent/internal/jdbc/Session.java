@@ -219,7 +219,7 @@ final class Session {
             rules.onSuccess(executed, inTransaction, hasWritten);
         } else if (inTransaction
                 && executed.failure instanceof SQLException error
-                && !SqlWarnings.isCompileError(error)) {
+                && !SqlDifferences.isCompileError(error)) {
             rules.onError(error); // see JdbcProxy.onCompileError for the others
         }
         if (inTransaction ? executed.type == Request.Type.COMMIT && hasWritten : !READS.contains(executed.verb())) {

@@ -6,6 +6,8 @@ import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.internal.simulation.app.AppCall;
 import io.clusterjar.internal.simulation.app.CallText;
 import io.clusterjar.runtime.virtualnet.VirtualStream;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +49,18 @@ final class SqlCalls {
     /** Returns false if a fault drops the reply. */
     boolean onReply(Request request) {
         Exception failure = request.failure;
-        String result = request.result instanceof Number count ? "rows: " + count : "ok";
+        String result = request.result instanceof Number count ? "rows: " + count : isEmpty(request) ? "no rows" : "ok";
         return pending == null
                 || pending.onReply(failure == null ? result : String.valueOf(failure.getMessage()), failure != null);
+    }
+
+    private static boolean isEmpty(Request request) {
+        try {
+            return (request.snapshotRows != null ? request.snapshotRows : request.result) instanceof ResultSet rows
+                    && !rows.isBeforeFirst();
+        } catch (SQLException _) {
+            return false; // the client has closed it, and the text is only for reports
+        }
     }
 
     CloseCause dropCause() {

@@ -1,7 +1,6 @@
 package io.clusterjar.agent.internal.junit;
 
 import io.clusterjar.access.simulation.Reruns;
-import io.clusterjar.agent.internal.jdbc.SqlWarnings;
 import io.clusterjar.agent.internal.junit.ReloadedTest.Step;
 import io.clusterjar.agent.internal.run.ApplicationSpec;
 import io.clusterjar.agent.internal.run.Driver;
@@ -67,8 +66,8 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
         postpone(invocation, call, context);
         Method method = call.getExecutable();
         List<Object> objects = context.getRequiredTestInstances().getAllInstances();
-        ApplicationSpec workload = workload(method, objects, _ -> true, true);
-        Simulation simulation = seed.request().simulationWithoutTls().workload(workload);
+        ApplicationSpec workload = workload(method, objects, _ -> true);
+        Simulation simulation = seed.request().simulation().workload(workload);
         try (PreparedRun prepared = seed.prepare(simulation, context)) {
             SeedResult result = Reruns.play(
                     simulation,
@@ -80,8 +79,8 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
                     result,
                     prepared.run(),
                     context,
-                    original -> simulation.workload(workload(
-                            method, objects, other -> SeedShrinker.isSameFailure(original, other, method), false)));
+                    original -> simulation.workload(
+                            workload(method, objects, other -> SeedShrinker.isSameFailure(original, other, method))));
             seed.onPassed(prepared, result);
         } catch (Throwable e) {
             throw ReportableFailure.of(e);
@@ -101,21 +100,14 @@ final class ApplicationSeedRunner implements ParameterResolver, InvocationInterc
 
     /**
      * @param counts selects the failures of the test's methods that fail the run
-     * @param isOriginal false for the runs that shrink a failure
+     *
      */
-    private ApplicationSpec workload(
-            Method method, List<Object> objects, Predicate<Throwable> counts, boolean isOriginal) {
-        boolean checksAlone =
-                seed.request().invariants().isEmpty() && seed.request().setup().isEmpty();
+    private ApplicationSpec workload(Method method, List<Object> objects, Predicate<Throwable> counts) {
         List<Step> after = afterEach(objects);
         return application.driver(new Driver(method.getName(), (loader, instances) -> {
             try {
-                String type = objects.getLast().getClass().getName();
-                SqlWarnings.of(instances.run()).onTestStart(type + "." + method.getName() + "()");
                 new ReloadedTest(loader, instances, objects).run(beforeAndTest, after);
-                if (isOriginal && checksAlone) {
-                    TestWarnings.checkFaults(loader, method, instances.run());
-                }
+
             } catch (Exception | AssertionError e) {
                 if (counts.test(e)) {
                     throw e;

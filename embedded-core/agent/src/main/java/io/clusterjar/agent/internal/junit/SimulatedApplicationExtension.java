@@ -43,7 +43,8 @@ public final class SimulatedApplicationExtension implements TestTemplateInvocati
                 annotation.faults(),
                 annotation.duration(),
                 List.of(annotation.invariants()),
-                List.of(annotation.setup()));
+                List.of(annotation.setup()),
+                List.of(annotation.waive()));
         ApplicationSpec application;
         try {
             TestClasses.check(context);
@@ -138,7 +139,8 @@ public final class SimulatedApplicationExtension implements TestTemplateInvocati
                 "faults",
                 "duration",
                 "invariants",
-                "setup");
+                "setup",
+                "waive");
         String nodeTimeout = annotation.nodeTimeout();
         return description
                 .with("masters", "masters", isCluster ? annotation.masters() : null)

@@ -149,7 +149,8 @@ final class ClassPath {
         if (startsWithAny(name, RELOADED_PRODUCT)) {
             return Origin.LIBRARY;
         }
-        boolean inDirectory = url.getProtocol().equals("file");
+        boolean inDirectory =
+                url.getProtocol().equals("file") || url.getProtocol().startsWith("sourcelauncher");
         return inDirectory || name.startsWith(SAMPLES) || startsWithAny(name, applicationPrefixes)
                 ? Origin.APPLICATION
                 : Origin.LIBRARY;
@@ -157,6 +158,9 @@ final class ClassPath {
 
     private Root root(String name, URL url) throws IOException {
         URLConnection connection = url.openConnection();
+        if (!(connection instanceof JarURLConnection) && url.getPath().indexOf('/') != 0) {
+            return new Root(new CodeSource(null, (CodeSigner[]) null), null); // in memory, as with "java App.java"
+        }
         String location = connection instanceof JarURLConnection jar
                 ? jar.getJarFileURL().toString()
                 : directory(name, url.toString());

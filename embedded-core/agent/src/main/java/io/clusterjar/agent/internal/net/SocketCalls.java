@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.net;
 import io.clusterjar.access.simulation.AppWorkload;
 import io.clusterjar.agent.internal.process.CallDelays;
 import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.internal.simulation.app.AppCall;
 import io.clusterjar.internal.simulation.app.AppCalls;
@@ -98,7 +99,7 @@ final class SocketCalls implements CallReader.Listener, Transit {
             unanswered.add(Optional.empty());
             return;
         }
-        AppCall call = new AppCall(calls, process.name(), Thread.currentThread().getName(), text, stream);
+        AppCall call = new AppCall(calls, process.name(), Task.currentLabel(), text, stream);
         unanswered.add(Optional.of(call));
         inTransit.add(new Sent(call, sentBytes));
         if (!call.send()) {

@@ -1,7 +1,9 @@
 package io.clusterjar.agent.internal.net;
 
+import io.clusterjar.agent.internal.process.SimVirtualThread;
 import io.clusterjar.agent.internal.process.Task;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.channels.Channel;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.ArrayList;
@@ -33,10 +35,10 @@ final class Waiters {
                 if (task.process().scheduler().nowNs() >= untilNs) {
                     return false;
                 }
-                closeIfInterrupted();
+                throwIfInterrupted();
                 interrupted |= Thread.interrupted();
                 task.block(untilNs);
-                closeIfInterrupted();
+                throwIfInterrupted();
             }
             return true;
         } finally {
@@ -44,6 +46,14 @@ final class Waiters {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** An interrupt also ends the wait of a virtual thread in a plain socket, which {@code Socket} then closes. */
+    private void throwIfInterrupted() throws IOException {
+        closeIfInterrupted();
+        if (Thread.currentThread() instanceof SimVirtualThread thread && thread.isInterrupted()) {
+            throw new InterruptedIOException();
         }
     }
 

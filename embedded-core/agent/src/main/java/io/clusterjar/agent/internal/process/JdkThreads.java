@@ -5,7 +5,9 @@ import static java.lang.invoke.MethodType.methodType;
 import io.clusterjar.agent.internal.boot.JdkAccess;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,13 @@ public final class JdkThreads {
     private static final MethodHandle PARK;
     private static final MethodHandle UNPARK;
     private static final MethodHandle EXECUTE;
+    private static final MethodHandle ADD;
+    private static final MethodHandle REMOVE;
+    private static final MethodHandle INHERIT_BINDINGS;
+    private static final MethodHandle CLOSE_SCOPES;
+    private static final ThreadGroup VIRTUAL_GROUP;
+    private static final VarHandle CONTAINER;
+    private static final VarHandle SCOPES;
     private static final VarHandle INTERRUPTED;
     private static final VarHandle ID;
     private static final VarHandle OWNER;
@@ -30,6 +39,21 @@ public final class JdkThreads {
             WAKE_INTERRUPTED = thread.findVirtual(Thread.class, "interrupt0", methodType(void.class));
             INTERRUPTED = thread.findVarHandle(Thread.class, "interrupted", boolean.class);
             ID = thread.findVarHandle(Thread.class, "tid", long.class);
+            Class<?> container = Class.forName("jdk.internal.vm.ThreadContainer");
+            Class<?> scope = Class.forName("jdk.internal.vm.StackableScope");
+            MethodHandles.Lookup vm = JdkAccess.lookupIn(container);
+            MethodType erased = methodType(void.class, Object.class, Thread.class);
+            ADD = vm.findVirtual(container, "add", methodType(void.class, Thread.class))
+                    .asType(erased);
+            REMOVE = vm.findVirtual(container, "remove", methodType(void.class, Thread.class))
+                    .asType(erased);
+            CLOSE_SCOPES = vm.findStatic(scope, "popAll", methodType(void.class));
+            INHERIT_BINDINGS = thread.unreflect(Thread.class.getDeclaredMethod("inheritScopedValueBindings", container))
+                    .asType(methodType(void.class, Thread.class, Object.class));
+            CONTAINER = thread.unreflectVarHandle(Thread.class.getDeclaredField("container"));
+            SCOPES = thread.unreflectVarHandle(Thread.class.getDeclaredField("headStackableScopes"));
+            VIRTUAL_GROUP = Objects.requireNonNull(
+                    Thread.ofVirtual().unstarted(() -> {}).getThreadGroup());
             OWNER = JdkAccess.lookupIn(AbstractOwnableSynchronizer.class)
                     .findVarHandle(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread", Thread.class);
             EXECUTE = JdkAccess.lookupIn(ForkJoinTask.class)
@@ -70,6 +94,46 @@ public final class JdkThreads {
         } catch (Throwable e) {
             throw unchecked(e);
         }
+    }
+
+    /** Does what {@code Thread.start(ThreadContainer)} does before the thread starts. */
+    public static void enterContainer(Thread thread, Object container) {
+        try {
+            ADD.invokeExact(container, thread);
+            try {
+                INHERIT_BINDINGS.invokeExact(thread, container);
+            } catch (RuntimeException e) {
+                REMOVE.invokeExact(container, thread);
+                throw e;
+            }
+            CONTAINER.setVolatile(thread, container);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    /** Closes the open scopes of the calling thread and leaves its container, as the JDK would without control. */
+    static void leaveContainer() {
+        Thread thread = Thread.currentThread();
+        try {
+            try {
+                if ((Object) SCOPES.getVolatile(thread) != null) {
+                    CLOSE_SCOPES.invokeExact();
+                }
+            } finally {
+                SCOPES.setVolatile(thread, (Object) null);
+                Object container = (Object) CONTAINER.getAndSet(thread, (Object) null);
+                if (container != null) {
+                    REMOVE.invokeExact(container, thread);
+                }
+            }
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    static ThreadGroup virtualThreadGroup() {
+        return VIRTUAL_GROUP;
     }
 
     /** Parks the calling thread until an epoch millisecond, or for nanoseconds. Zero nanoseconds mean no timeout. */
@@ -129,7 +193,7 @@ public final class JdkThreads {
                 && owner(blocker) == null;
     }
 
-    static RuntimeException unchecked(Throwable thrown) {
+    public static RuntimeException unchecked(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         }

@@ -106,7 +106,7 @@ public final class JobDelays {
     }
 
     RecentCalls.Delay report(Task task, RecentCalls.DelayKind kind) {
-        return instances.calls().recent().startDelay(task.process().name(), task.name(), kind);
+        return instances.calls().recent().startDelay(task.process().name(), task.label(), kind);
     }
 
     boolean isOfTest(Task task) {

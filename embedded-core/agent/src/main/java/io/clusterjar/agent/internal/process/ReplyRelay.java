@@ -36,7 +36,7 @@ public final class ReplyRelay {
         Task loop = Task.running();
         Reply reply = loop == null ? null : loop.permit().relay().replies.poll();
         if (reply != null) {
-            reply.call.setThread(task.name());
+            reply.call.setThread(task.label());
             stallNs = reply.stallNs;
         }
     }

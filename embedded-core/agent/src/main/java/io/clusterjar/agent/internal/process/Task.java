@@ -116,6 +116,17 @@ public final class Task extends SimThread {
         return thread.getName();
     }
 
+    /** Returns the name for reports, which numbers a virtual thread that has none. */
+    public String label() {
+        return name().isEmpty() ? "virtual-" + ordinal : name();
+    }
+
+    /** Returns the label of the calling thread. */
+    public static String currentLabel() {
+        Task task = running();
+        return task == null ? Thread.currentThread().getName() : task.label();
+    }
+
     @Override
     public boolean isDone() {
         return state == State.ENDED || state == State.ABANDONED;
@@ -444,6 +455,6 @@ public final class Task extends SimThread {
 
     /** Returns a sentence about this thread, followed by its stack. Any thread may call this method. */
     public String describe(String predicate) {
-        return "Thread " + name() + " of " + process.name() + " " + predicate + Stacks.of(thread);
+        return "Thread " + label() + " of " + process.name() + " " + predicate + Stacks.of(thread);
     }
 }

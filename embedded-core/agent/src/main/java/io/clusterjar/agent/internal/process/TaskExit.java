@@ -21,6 +21,14 @@ public final class TaskExit {
 
     /** Ends the task, if there is one, and passes control on. */
     public static void exit() {
+        Task ending = Task.current();
+        if (ending != null) {
+            try {
+                JdkThreads.leaveContainer();
+            } catch (RuntimeException | Error e) {
+                ending.failWith(e);
+            }
+        }
         Task task = Task.leave();
         if (task != null) {
             Scheduler scheduler = task.process().scheduler();

@@ -59,7 +59,7 @@ final class Watchdog {
         monitorPolls = owner == null ? 0 : monitorPolls + 1;
         if (info != null && owner != null && monitorPolls >= MONITOR_POLLS) {
             return "needs a monitor inside the JDK (" + info.getLockInfo().getClassName() + ") that thread "
-                    + owner.name() + " holds while it waits at " + owner.location()
+                    + owner.label() + " holds while it waits at " + owner.location()
                     + ". Do not block inside a callback of a synchronized collection; use a ConcurrentHashMap";
         }
         if (waitedMs >= limits.waitingMs() * (task.isOutside() ? OUTSIDE_FACTOR : 1)) {

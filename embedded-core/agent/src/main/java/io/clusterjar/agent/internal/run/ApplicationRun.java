@@ -116,14 +116,6 @@ final class ApplicationRun implements Instances {
         test.kill();
     }
 
-    /** Reports the steps that name a call and have hit none, at the end of a run that has not failed. */
-    void warnOfUnusedPatterns() {
-        for (String fault : AppWorkload.instancesOf(run).calls().unusedFaults(run.plan())) {
-            loader.warnOnce("The fault " + fault + " hit no call. Check its time and its nth. A pattern must match the"
-                    + " whole text, such as \"SET order:*\", and a failover needs a Redis command");
-        }
-    }
-
     SimProcess startProcess(String name) {
         SimProcess process = scheduler.startProcess(name);
         process.setContextClassLoader(loader);

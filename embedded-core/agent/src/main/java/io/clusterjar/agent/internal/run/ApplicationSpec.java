@@ -6,6 +6,7 @@ import io.clusterjar.agent.Scenario;
 import io.clusterjar.agent.internal.boot.SetupCheck;
 import io.clusterjar.agent.internal.install.Installation;
 import io.clusterjar.agent.internal.loader.LoaderPool;
+import io.clusterjar.agent.internal.thread.SwallowedErrors;
 import io.clusterjar.simulation.Run;
 import java.util.List;
 import java.util.Objects;
@@ -140,14 +141,19 @@ public record ApplicationSpec(
     }
 
     @Override
+    public boolean hasScenario() {
+        return driver() != null;
+    }
+
+    @Override
     public void stop(Run run) {
-        applicationIn(run).warnOfUnusedPatterns();
         applicationIn(run).stop();
+        SwallowedErrors.check(run);
     }
 
     @Override
     public void end(Run run) {
-        stop(run);
+        applicationIn(run).stop();
     }
 
     private ApplicationRun applicationIn(Run run) {

@@ -1,8 +1,10 @@
 package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.boot.JdkAccess;
+import io.clusterjar.agent.internal.process.SimVirtualThread;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.process.ThreadIds;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -18,6 +20,7 @@ public final class IdentityHooks {
         int threads;
         int timers;
         int pools;
+        int forkJoinPools;
 
         static Counters of(Task task) {
             return task.process().attachment(Counters.class, _ -> new Counters());
@@ -46,6 +49,22 @@ public final class IdentityHooks {
     public static long threadId(Thread thread) {
         Task caller = Task.running();
         return caller == null ? thread.threadId() : ThreadIds.simulated(caller, thread);
+    }
+
+    /** Replaces {@code Thread.toString}, which has the real ID. */
+    public static String describe(Thread thread) {
+        String name = thread.getName();
+        if (thread instanceof SimVirtualThread) {
+            return "VirtualThread[#" + threadId(thread) + (name.isEmpty() ? "" : "," + name) + "]/"
+                    + thread.getState().name().toLowerCase(Locale.ROOT);
+        }
+        ThreadGroup group = thread.getThreadGroup();
+        return "Thread[#" + threadId(thread) + "," + name + "," + thread.getPriority() + ","
+                + (group == null ? "" : group.getName()) + "]";
+    }
+
+    public static int nextForkJoinNumber() {
+        return Counters.current().forkJoinPools++;
     }
 
     public static int nextThreadNumber() {

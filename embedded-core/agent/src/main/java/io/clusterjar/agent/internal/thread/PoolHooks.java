@@ -50,12 +50,17 @@ public final class PoolHooks {
         return work;
     }
 
-    public static void refuseCommonPool(ForkJoinPool pool) {
-        Task task = Task.current();
-        if (task != null && pool == COMMON_POOL) {
-            throw task.fail("scheduled a delayed task on the common ForkJoinPool, which cannot be simulated. Use a"
-                    + " ScheduledExecutorService of the application");
-        }
+    /** Passes a delayed task to the scheduler of the process. */
+    public static Object schedule(ForkJoinPool pool, Object task) {
+        return ProcessPools.current().schedule((ForkJoinTask<?>) task);
+    }
+
+    public static boolean isQuiescent() {
+        return ProcessPools.current().isQuiescent();
+    }
+
+    public static boolean awaitQuiescence(ForkJoinPool pool, long timeout, TimeUnit unit) {
+        return ProcessPools.current().awaitQuiescence(unit.toNanos(timeout));
     }
 
     public static CompletableFuture<?> orTimeout(CompletableFuture<?> future, long timeout, TimeUnit unit) {

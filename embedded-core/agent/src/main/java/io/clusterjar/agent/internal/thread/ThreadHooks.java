@@ -1,6 +1,9 @@
 package io.clusterjar.agent.internal.thread;
 
+import io.clusterjar.access.simulation.AppWorkload;
+import io.clusterjar.agent.internal.process.JdkThreads;
 import io.clusterjar.agent.internal.process.Pacing;
+import io.clusterjar.agent.internal.process.SimVirtualThread;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.process.TaskExit;
 import java.lang.Thread.UncaughtExceptionHandler;
@@ -31,6 +34,11 @@ public final class ThreadHooks {
 
     /** Adds the thread to the caller's process. */
     public static boolean start(Thread thread) {
+        return start(thread, null);
+    }
+
+    /** Also adds it to a container, such as that of a {@code StructuredTaskScope}, which waits for its end. */
+    public static boolean start(Thread thread, @Nullable Object container) {
         Task task = Task.current();
         if (task == null || belongsToJvm(thread)) {
             return false;
@@ -38,6 +46,9 @@ public final class ThreadHooks {
         task.throwIfKilled(); // or a shared executor would count a replacement worker that never runs
         if (thread.getState() != Thread.State.NEW) {
             throw new IllegalThreadStateException();
+        }
+        if (container != null) {
+            JdkThreads.enterContainer(thread, container);
         }
         task.process().adopt(thread);
         return true;
@@ -53,12 +64,24 @@ public final class ThreadHooks {
         TaskExit.exit();
     }
 
-    /** Creates a platform thread in place of a virtual one, because the JDK's carrier threads are shared. */
     public static Thread newVirtualThread(Object executor, @Nullable String name, int characteristics, Runnable body) {
-        boolean inherit = (characteristics & NO_INHERITED_LOCALS) == 0;
-        Thread thread = new Thread(null, body, name == null ? "" : name, 0, inherit);
-        thread.setDaemon(true);
-        return thread;
+        return new SimVirtualThread(body, name == null ? "" : name, (characteristics & NO_INHERITED_LOCALS) == 0);
+    }
+
+    public static boolean isVirtual(Thread thread) {
+        return thread instanceof SimVirtualThread || thread.isVirtual();
+    }
+
+    public static void checkDaemon(Thread thread, boolean daemon) {
+        if (!daemon && thread instanceof SimVirtualThread) {
+            throw new IllegalArgumentException("'false' not legal for virtual threads");
+        }
+    }
+
+    public static boolean ignoresPriority(Thread thread, int priority) {
+        return thread instanceof SimVirtualThread
+                && priority != Thread.NORM_PRIORITY
+                && priority == Math.clamp(priority, Thread.MIN_PRIORITY, Thread.MAX_PRIORITY);
     }
 
     public static boolean interrupt(Thread thread) {
@@ -67,6 +90,16 @@ public final class ThreadHooks {
             return false;
         }
         if (target.isControlledByCaller()) {
+            Task caller = Task.leave();
+            try {
+                if (caller != null && caller.process().isAlive()) {
+                    AppWorkload.instancesOf(target.process().scheduler().run())
+                            .calls()
+                            .onInterrupt(caller.process().name(), caller.label(), target.label());
+                }
+            } finally {
+                Task.reenter(caller);
+            }
             target.interrupt();
         } else {
             ForeignThreads.report(target, "interrupted");

@@ -14,6 +14,7 @@ public final class ThreadRules {
     private static final String POOL = CONCURRENT + "ForkJoinPool";
     private static final String FUTURE = CONCURRENT + "CompletableFuture";
     private static final String TIME_UNIT = CONCURRENT + "TimeUnit";
+    private static final String PIPED = "java/io/Piped*";
     private static final String HANDLER = "Ljava/lang/Thread$UncaughtExceptionHandler;";
 
     private ThreadRules() {}
@@ -27,17 +28,23 @@ public final class ThreadRules {
         monitors(rules);
         pools(rules);
         unwinding(rules);
+        SwallowedErrors.register(rules);
+        JobHooks.register(rules);
     }
 
     private static void lifecycle(Rules rules) {
         Class<?> hooks = ThreadHooks.class;
         rules.skipIf(THREAD + "start()V", hooks, "start");
         rules.skipIf(THREAD + "start(Ljdk/internal/vm/ThreadContainer;)V", hooks, "start");
+        rules.redirect(THREAD + "isVirtual()Z", hooks, "isVirtual")
+                .alsoInJdk("java/net/Socket", "java/net/ServerSocket");
+        rules.onEntry(THREAD + "setDaemon(Z)V", hooks, "checkDaemon");
+        rules.skipIf(THREAD + "setPriority(I)V", hooks, "ignoresPriority");
         rules.onEntry(THREAD + "exit()V", hooks, "exit");
         rules.skipIf(THREAD + "interrupt()V", hooks, "interrupt");
         rules.replaceIf(THREAD + "isInterrupted()Z", hooks, "isInterruptPending", "isInterruptPending");
         rules.replaceIf(THREAD + "getState()Ljava/lang/Thread$State;", hooks, "isTask", "getState");
-        rules.redirect(THREAD + "isAlive()Z", hooks, "isAlive");
+        rules.redirect(THREAD + "isAlive()Z", hooks, "isAlive").alsoInJdk("java/util/stream/Gatherers", PIPED);
         rules.skipIf(THREAD + "dispatchUncaughtException(Ljava/lang/Throwable;)V", hooks, "handleUncaught");
         rules.redirect(THREAD + "setDefaultUncaughtExceptionHandler(" + HANDLER + ")V", hooks, "setDefaultHandler");
         rules.redirect(THREAD + "getDefaultUncaughtExceptionHandler()" + HANDLER, hooks, "getDefaultHandler");
@@ -54,10 +61,10 @@ public final class ThreadRules {
         rules.redirect(THREAD + "sleep(J)V", hooks, "sleep");
         rules.redirect(THREAD + "sleep(JI)V", hooks, "sleep").alsoInJdk(TIME_UNIT);
         rules.redirect(THREAD + "sleep(Ljava/time/Duration;)V", hooks, "sleep");
-        rules.redirect(THREAD + "join()V", hooks, "join");
-        rules.redirect(THREAD + "join(J)V", hooks, "join");
-        rules.redirect(THREAD + "join(JI)V", hooks, "join").alsoInJdk(TIME_UNIT);
-        rules.redirect(THREAD + "join(Ljava/time/Duration;)Z", hooks, "join");
+        // The other overloads call the first one.
+        rules.skipIf(THREAD + "join(J)V", hooks, "join");
+        rules.redirect(THREAD + "join(JI)V", hooks, "joinPrecisely").alsoInJdk(TIME_UNIT);
+        rules.replaceIf(THREAD + "join(Ljava/time/Duration;)Z", hooks, "isSimulated", "join");
         for (String parameters : List.of("()", "(J)")) {
             rules.replaceIf(
                     "java/lang/ref/ReferenceQueue.remove" + parameters + "Ljava/lang/ref/Reference;",
@@ -73,6 +80,8 @@ public final class ThreadRules {
         Class<?> hooks = IdentityHooks.class;
         rules.redirect(THREAD + "getId()J", hooks, "threadId");
         rules.redirect(THREAD + "threadId()J", hooks, "threadId");
+        rules.replaceIf(THREAD + "toString()Ljava/lang/String;", hooks, "isSimulated", "describe");
+        rules.replaceIf(POOL + ".getAndAddPoolIds(I)I", hooks, "isSimulated", "nextForkJoinNumber");
         rules.replaceIf("java/lang/Thread$ThreadNumbering.next()I", hooks, "isSimulated", "nextThreadNumber");
         rules.replaceIf("java/util/Timer.serialNumber()I", hooks, "isSimulated", "nextTimerNumber");
         rules.redirect(CONCURRENT + "atomic/AtomicInteger.getAndIncrement()I", hooks, "nextFactoryNumber")
@@ -97,22 +106,22 @@ public final class ThreadRules {
     private static void monitors(Rules rules) {
         Class<?> hooks = MonitorHooks.class;
         rules.redirect(OBJECT + "wait()V", hooks, "await").alsoInJdk("java/util/TimerThread");
-        rules.redirect(OBJECT + "wait(J)V", hooks, "await").alsoInJdk("java/util/TimerThread");
+        rules.redirect(OBJECT + "wait(J)V", hooks, "await").alsoInJdk("java/util/TimerThread", PIPED);
         rules.redirect(OBJECT + "wait(JI)V", hooks, "await").alsoInJdk(TIME_UNIT);
         rules.redirect(OBJECT + "notify()V", hooks, "signal");
         rules.redirect(OBJECT + "notify()V", hooks, "signalTimer").onlyInJdk("java/util/Timer");
-        rules.redirect(OBJECT + "notifyAll()V", hooks, "signalAll");
+        rules.redirect(OBJECT + "notifyAll()V", hooks, "signalAll").alsoInJdk(PIPED);
         rules.redirect(THREAD + "holdsLock(Ljava/lang/Object;)Z", hooks, "holdsLock");
         Hook substitute = rules.hook(hooks, "substitute");
         Hook beforeEnter = rules.hook(hooks, "beforeEnter");
         rules.visitApplication((next, context) -> new MonitorVisitor(next, context, beforeEnter, substitute));
-        // Loading caches block in the callbacks of this map. Class loaders use it too, so the hook must be linked
-        // first.
+        // Callbacks block inside these monitors. Class loaders use the map too, so the hook must be linked first.
         MonitorHooks.beforeEnter(null);
         rules.visitJdk(
                 (next, context) -> new MonitorVisitor(next, context, beforeEnter, substitute),
                 CONCURRENT + "ConcurrentHashMap",
-                "!" + CONCURRENT + "ConcurrentHashMap$*");
+                "!" + CONCURRENT + "ConcurrentHashMap$*",
+                "jdk/internal/lang/stable/StableValueImpl");
     }
 
     private static void pools(Rules rules) {
@@ -123,7 +132,10 @@ public final class ThreadRules {
         String scheduled = "L" + CONCURRENT + "DelayScheduler$ScheduledForkJoinTask;";
         rules.replaceIf(POOL + ".externalSubmit(" + task + ")" + task, hooks, "isCommonPool", "submit");
         rules.replaceIf(POOL + ".poolSubmit(Z" + task + ")" + task, hooks, "isCommonPool", "submit");
-        rules.onEntry(POOL + ".scheduleDelayedTask(" + scheduled + ")" + scheduled, hooks, "refuseCommonPool");
+        rules.replaceIf(
+                POOL + ".scheduleDelayedTask(" + scheduled + ")" + scheduled, hooks, "isCommonPool", "schedule");
+        rules.replaceIf(POOL + ".awaitQuiescence(J" + unit + ")Z", hooks, "isCommonPool", "awaitQuiescence");
+        rules.replaceIf(POOL + ".isQuiescent()Z", hooks, "isCommonPool", "isQuiescent");
         rules.replaceIf(CONCURRENT + "ForkJoinTask.fork()" + task, hooks, "usesCommonPool", "fork");
         rules.replaceIf("java/util/stream/AbstractTask.getLeafTarget()I", hooks, "usesCommonPool", "leafTarget");
         rules.replaceIf(FUTURE + ".orTimeout(J" + unit + ")L" + FUTURE + ";", hooks, "isSimulated", "orTimeout");

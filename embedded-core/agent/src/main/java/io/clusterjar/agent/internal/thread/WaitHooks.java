@@ -40,12 +40,13 @@ public final class WaitHooks {
         }
     }
 
-    public static void join(Thread thread) throws InterruptedException {
-        join(thread, 0, 0);
-    }
-
-    public static void join(Thread thread, long millis) throws InterruptedException {
-        join(thread, millis, 0);
+    /** Returns false outside a simulation, where the JDK's method runs. */
+    public static boolean join(Thread thread, long millis) throws InterruptedException {
+        boolean simulated = isSimulated();
+        if (simulated) {
+            joinPrecisely(thread, millis, 0);
+        }
+        return simulated;
     }
 
     public static boolean join(Thread thread, Duration duration) throws InterruptedException {
@@ -53,12 +54,12 @@ public final class WaitHooks {
             throw new IllegalThreadStateException("Thread not started");
         }
         if (!duration.isNegative() && !duration.isZero()) {
-            join(thread, TimeUnit.MILLISECONDS.convert(duration), duration.toNanosPart() % NANOS_PER_MILLI);
+            joinPrecisely(thread, TimeUnit.MILLISECONDS.convert(duration), duration.toNanosPart() % NANOS_PER_MILLI);
         }
         return !ThreadHooks.isAlive(thread);
     }
 
-    public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
+    public static void joinPrecisely(Thread thread, long millis, int nanos) throws InterruptedException {
         Task task = Task.current();
         if (task == null) {
             thread.join(millis, nanos);

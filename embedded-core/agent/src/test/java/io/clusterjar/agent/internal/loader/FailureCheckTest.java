@@ -64,7 +64,7 @@ class FailureCheckTest {
     void shouldRefuseACustomizerThatEnablesTls() {
         assertThat(failures(UsesTls.class))
                 .singleElement()
-                .satisfies(failure -> assertThat(failure).hasMessageContaining("a customizer calls tls()"));
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("tls() has no effect"));
     }
 
     private static List<Throwable> failures(Class<?> testClass) {

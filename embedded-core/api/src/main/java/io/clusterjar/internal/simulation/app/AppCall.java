@@ -4,7 +4,10 @@ import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.timeline.ClientLanes.Outcome;
 import io.clusterjar.runtime.virtualnet.VirtualStream;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One Redis command, SQL statement or HTTP request, from its client's view. Used only by the thread that has control. */
@@ -12,6 +15,9 @@ public final class AppCall implements RecentCalls.Line {
     private static final int MAX_SHOWN_CHARS = 160;
     private static final int MAX_RESULT_CHARS = 60;
     private static final String UNKNOWN_COMMAND = "ERR unknown command";
+    private static final Pattern FETCH =
+            Pattern.compile("GET|POP|RANGE|INDEX|MEMBER|SCAN|READ|CLAIM|MOVE|LEN|CARD|KEYS|EXISTS|EVAL|FCALL|SELECT");
+    private static final List<String> EMPTY_RESULTS = List.of("nil", "[]", "0", "[0]", "no rows");
 
     /** What a fault does to the call that it has selected. */
     public interface Interruption {
@@ -41,6 +47,10 @@ public final class AppCall implements RecentCalls.Line {
     private long replicaLagBytes;
     private @Nullable Interruption interruption;
     private @Nullable String result;
+    private boolean succeeded;
+
+    /** The number of identical calls that this one replaces in a report, or -1 if it repeats none. */
+    private long omitted = -1;
 
     public AppCall(AppCalls calls, String client, String thread, CallText text, VirtualStream stream) {
         this.calls = calls;
@@ -52,6 +62,45 @@ public final class AppCall implements RecentCalls.Line {
 
     public String client() {
         return client;
+    }
+
+    public String thread() {
+        return thread;
+    }
+
+    public boolean hasSucceeded() {
+        return succeeded;
+    }
+
+    /** Returns the command or verb if this call has fetched data, or null if it has found none or only writes. */
+    public @Nullable String fetchVerb() {
+        String verb = text.verb().toUpperCase(Locale.ROOT);
+        return succeeded && FETCH.matcher(verb).find() && !EMPTY_RESULTS.contains(result) ? verb : null;
+    }
+
+    @Override
+    public long atNs() {
+        return executedNs;
+    }
+
+    boolean hasEnded() {
+        return result != null;
+    }
+
+    boolean isLike(AppCall other) {
+        return client.equals(other.client)
+                && text.equals(other.text)
+                && Objects.equals(result, other.result)
+                && interruption == null
+                && other.interruption == null;
+    }
+
+    boolean isRepetition() {
+        return omitted >= 0;
+    }
+
+    void markRepetition(@Nullable AppCall replaced) {
+        omitted = replaced == null ? 0 : replaced.omitted + 1;
     }
 
     public CallText text() {
@@ -111,6 +160,7 @@ public final class AppCall implements RecentCalls.Line {
     private void end(String reply, Outcome outcome) {
         result = ReportText.truncate(reply, MAX_RESULT_CHARS);
         endedNs = calls.nowNs();
+        succeeded = outcome == Outcome.SUCCEEDED;
         calls.onEnded(this, sentNs, outcome);
     }
 
@@ -133,6 +183,7 @@ public final class AppCall implements RecentCalls.Line {
     /** Returns one line with the time, the client and the thread. */
     @Override
     public String describe() {
-        return ReportText.escape(calls.formatTime(executedNs) + " " + client + " [" + thread + "] " + withResult());
+        return ReportText.escape(calls.formatTime(executedNs) + " " + client + " [" + thread + "] " + withResult()
+                + (omitted > 0 ? " (after " + ReportText.count(omitted, "identical call") + ")" : ""));
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.simulation.app;
 
 import io.clusterjar.ActiveFault;
+import io.clusterjar.Fault;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -40,6 +41,8 @@ public final class AppCalls {
     private final RequestCoverage coverage;
     private final CallPlaces places = new CallPlaces();
     private final RecentCalls recent = new RecentCalls(this);
+    private final FaultWindows windows = new FaultWindows();
+    private final List<Consumer<AppCall>> observers = new ArrayList<>();
     private final List<Trigger> triggers = new ArrayList<>();
     private final Map<FaultValue, Hit> hits = new LinkedHashMap<>();
     private long startNs;
@@ -64,6 +67,41 @@ public final class AppCalls {
         this.listener = listener;
     }
 
+    /** Passes each call of an instance to an observer when it is sent, until {@link #removeObserver}. */
+    public void addObserver(Consumer<AppCall> observer) {
+        observers.add(observer);
+    }
+
+    public void removeObserver(Consumer<AppCall> observer) {
+        observers.remove(observer);
+    }
+
+    /** Records that a step of the plan has begun. */
+    public void onInjected(FaultValue value, Fault fault) {
+        if (value.kind() == ActiveFault.Kind.REQUEST) {
+            windows.onRequestFault(value.toString());
+        } else if (value.kind() != ActiveFault.Kind.CALL && fault.isActive()) {
+            openWindow(value.toString());
+        }
+    }
+
+    private void openWindow(String fault) {
+        windows.open(new RecentCalls.Note(nowNs(), formatTime(nowNs()) + " fault: " + fault), recent.lines());
+    }
+
+    /** Records that a thread of an instance or of the test interrupts another. */
+    public void onInterrupt(String client, String thread, String target) {
+        RecentCalls.Note note = new RecentCalls.Note(
+                nowNs(), formatTime(nowNs()) + " " + client + " [" + thread + "] interrupts [" + target + "]");
+        recent.moveToEnd(note);
+        windows.add(note);
+    }
+
+    /** Describes the calls before and after each fault, unless the run has had many, as it does before shrinking. */
+    public List<String> describeAroundFaults() {
+        return windows.describe();
+    }
+
     public void add(Trigger trigger) {
         triggers.add(trigger);
     }
@@ -74,6 +112,7 @@ public final class AppCalls {
 
     public void onHit(FaultValue fault, Hit hit) {
         hits.putIfAbsent(fault, hit);
+        openWindow(fault.toString());
         coverage.onFaultMet();
         deployment.note(
                 fault + " hits " + hit.call.client() + " at " + hit.call.text().verb());
@@ -97,15 +136,6 @@ public final class AppCalls {
         return lines;
     }
 
-    /** Returns the faults of a plan that name a call and have hit none. */
-    public List<String> unusedFaults(FaultPlan plan) {
-        return plan.steps().stream()
-                .map(step -> FaultValue.of(step.fault()))
-                .filter(this::isUnused)
-                .map(FaultValue::toString)
-                .toList();
-    }
-
     private boolean isUnused(FaultValue fault) {
         return fault.kind() == ActiveFault.Kind.CALL && !fault.has("seed") && !hits.containsKey(fault);
     }
@@ -125,6 +155,7 @@ public final class AppCalls {
             return null;
         }
         listener.accept(call);
+        observers.forEach(observer -> observer.accept(call));
         if (call.isOnFaultyLink()) {
             coverage.onFaultMet();
         }
@@ -141,6 +172,12 @@ public final class AppCalls {
     }
 
     void onEnded(AppCall call, long sentNs, Outcome outcome) {
+        if (outcome != Outcome.SUCCEEDED) {
+            windows.takeRequestFault().ifPresent(this::openWindow);
+        }
+        if (!recent.isFrozen() && !recent.collapseIfRepeated(call)) {
+            windows.add(call);
+        }
         if (isRequestOfTest(call)) {
             coverage.onRequestEnded(instanceAt(call.server()));
         }
@@ -173,7 +210,13 @@ public final class AppCalls {
         return endpoint.substring(endpoint.indexOf(':') + 1);
     }
 
-    private boolean isAnyFaultInEffect() {
+    /** Returns true if a fault has been injected, even one that has ended or waits for a call. */
+    public boolean hasHadFault() {
+        return !deployment.launcher().recorder().faultHistory().entries().isEmpty();
+    }
+
+    /** Returns true if a fault is active, other than one that waits for a call. */
+    public boolean isAnyFaultInEffect() {
         return deployment.faultRegistry().active().stream()
                 .anyMatch(entry -> entry.value().kind() != ActiveFault.Kind.CALL);
     }

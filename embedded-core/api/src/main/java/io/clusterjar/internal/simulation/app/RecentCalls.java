@@ -4,6 +4,7 @@ import io.clusterjar.internal.report.ReportText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,8 +15,21 @@ public final class RecentCalls {
 
     private static final int MAX_LINES = 40;
 
+    /** Identical calls with a shorter gap may be a race, and are not taken as a poll. */
+    private static final long MIN_POLL_NS = 50_000_000;
+
     interface Line {
+        long atNs();
+
         String describe();
+    }
+
+    /** A line that is no call. */
+    record Note(long atNs, String text) implements Line {
+        @Override
+        public String describe() {
+            return ReportText.escape(text);
+        }
     }
 
     /** The point at which a job is delayed. */
@@ -43,12 +57,12 @@ public final class RecentCalls {
             if (!frozen && pending.remove(this)) {
                 long endNs = calls.nowNs();
                 endedNs += endNs - sinceNs;
-                moveToEnd(() -> describeAt(endNs));
+                moveToEnd(new Note(endNs, describeAt(endNs)));
             }
         }
 
         private String describeAt(long atNs) {
-            return ReportText.escape(calls.formatTime(atNs) + " " + text + formatLength(atNs - sinceNs));
+            return calls.formatTime(atNs) + " " + text + formatLength(atNs - sinceNs);
         }
     }
 
@@ -90,6 +104,36 @@ public final class RecentCalls {
         }
     }
 
+    /**
+     * Returns true if a call that has ended repeats an earlier one with the same reply. While there are only such calls,
+     * each replaces its last repetition, so that idle polls do not displace the other lines.
+     */
+    boolean collapseIfRepeated(AppCall call) {
+        boolean isIdleSince = true;
+        for (Iterator<Line> earlier = lines.descendingIterator(); earlier.hasNext(); ) {
+            Line line = earlier.next();
+            if (line instanceof AppCall other && other.isLike(call) && call.atNs() - other.atNs() >= MIN_POLL_NS) {
+                boolean replaces = isIdleSince && other.isRepetition();
+                call.markRepetition(replaces ? other : null);
+                if (replaces) {
+                    earlier.remove();
+                }
+                return true;
+            }
+            isIdleSince &=
+                    line instanceof AppCall other && (other.isLike(call) || other.isRepetition() || !other.hasEnded());
+        }
+        return false;
+    }
+
+    List<Line> lines() {
+        return List.copyOf(lines);
+    }
+
+    boolean isFrozen() {
+        return frozen;
+    }
+
     /** Keeps the lines as they are, because the run has failed. */
     void freeze() {
         if (!frozen) {
@@ -105,7 +149,7 @@ public final class RecentCalls {
         long totalNs = endedNs;
         for (Delay delay : pending) {
             long atNs = frozen ? frozenAtNs : calls.nowNs();
-            out.add(delay.describeAt(atNs) + " so far (still pending)");
+            out.add(ReportText.escape(delay.describeAt(atNs)) + " so far (still pending)");
             totalNs += atNs - delay.sinceNs;
         }
         if (delays > 0) {

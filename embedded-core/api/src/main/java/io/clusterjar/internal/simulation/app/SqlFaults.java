@@ -2,6 +2,7 @@ package io.clusterjar.internal.simulation.app;
 
 import io.clusterjar.Fault;
 import io.clusterjar.Moment;
+import io.clusterjar.RequestFault;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import java.time.Duration;
@@ -46,15 +47,17 @@ public final class SqlFaults {
         for (Rule rule : List.copyOf(rules)) {
             if (rule.matches(client, verb, writes) && rule.count() && effect == null) {
                 effect = rule.effect();
+                rule.acted++;
                 deployment.instances().coverage().onFaultMet();
             }
         }
         return effect == null ? Effect.NONE : effect;
     }
 
-    private final class Rule implements Fault {
+    private final class Rule implements RequestFault {
         private final FaultValue value;
         private long matches;
+        private long acted;
         private volatile boolean active = true;
 
         Rule(FaultValue value) {
@@ -85,6 +88,16 @@ public final class SqlFaults {
             }
             boolean before = value.get("drop", Moment.class) == Moment.BEFORE_COMMAND;
             return new Effect(Duration.ZERO, before, !before);
+        }
+
+        @Override
+        public long matched() {
+            return matches;
+        }
+
+        @Override
+        public long acted() {
+            return acted;
         }
 
         @Override

@@ -228,6 +228,11 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
         return trySave();
     }
 
+    /** Saves the data that the node starts with. {@code INFO} does not count that. Returns false on failure. */
+    public boolean saveImported() {
+        return trySave();
+    }
+
     private boolean trySave() {
         dataset.history().onSaveStarted(false);
         TempRdbFile saved = null;

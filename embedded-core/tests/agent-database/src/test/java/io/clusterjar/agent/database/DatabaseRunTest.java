@@ -7,6 +7,8 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.agent.Application;
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Instance;
+import io.clusterjar.simulation.PreparedRun;
+import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
@@ -17,10 +19,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
-import java.util.logging.Logger;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
@@ -117,22 +116,18 @@ class DatabaseRunTest {
         "jdbc:h2:file:DIRECTORY/shop, H2 in a file, jdbc:h2:mem:testdb",
         "jdbc:h2:mem:pooled, H2 in a file, JdbcConnectionPool"
     })
-    void shouldRunAnotherEmbeddedDatabaseWithOneWarning(String url, String product, String detail) {
+    void shouldRunAnotherEmbeddedDatabaseOnlyWithAWaiver(String url, String product, String detail) {
         ApplicationWorkload workload = ApplicationWorkload.of(Embedded.class)
                 .instances(2)
                 .property("url", url.replace("DIRECTORY", "./target/" + UUID.randomUUID()));
-        List<String> warnings = new ArrayList<>();
-        Logger logger = Logger.getLogger("io.clusterjar.agent");
-        logger.setFilter(record -> !warnings.add(record.getMessage()));
-        try {
-            SeedResult result = simulation(workload).runSeed(1);
-
-            assertThat(result.passed()).as(result.report()).isTrue();
-            assertThat(result.probes()).contains("rows=2");
-            assertThat(warnings).singleElement().asString().contains("uses " + product, "not simulated", detail);
-        } finally {
-            logger.setFilter(null);
+        try (PreparedRun run = simulation(workload).prepare(1)) {
+            assertThat(run.play(workload).report()).contains("used " + product, "not simulated", detail);
         }
+
+        SeedResult result = simulation(workload).waive(SanityCheck.DATABASE).runSeed(1);
+
+        assertThat(result.passed()).as(result.report()).isTrue();
+        assertThat(result.probes()).contains("rows=2");
     }
 
     public static class WithoutDatabase implements Application {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>Connection {@code a} starts without auto-commit, and {@code b} with it. A step is SQL, in which {@code ?} is 1, or
  * a JDBC method. Its outcome is the first column or the SQL state; without one, it must succeed. {@code => 0 | 1} gives
- * the real server's outcome and then the simulation's, which must come with a warning.
+ * the real server's outcome and then the simulation's, which must fail the run.
  */
 record SqlCase(String text) {
     private static final List<String> SCHEMA = List.of(
@@ -101,7 +101,7 @@ record SqlCase(String text) {
         return "";
     }
 
-    /** Adds the title, because equal statements share one warning. */
+    /** Adds the title, which a failure then quotes. */
     private String execute(Connection connection, String sql) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql + " /* " + title() + " */")) {
             if (sql.contains("?")) {

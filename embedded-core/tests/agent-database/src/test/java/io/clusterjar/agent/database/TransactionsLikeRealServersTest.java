@@ -26,7 +26,7 @@ class TransactionsLikeRealServersTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> shouldFollowTheRealServerOrWarn() throws IOException {
+    Stream<DynamicTest> shouldFollowTheRealServerOrFail() throws IOException {
         ApplicationWorkload player = ApplicationWorkload.of(Player.class);
         return Stream.concat(
                 simulate("postgresql", player.property("url", JdbcService.POSTGRESQL)),
@@ -37,8 +37,8 @@ class TransactionsLikeRealServersTest {
         return SqlCase.load(server).stream()
                 .map(each -> DynamicTest.dynamicTest(
                         server + ": " + each.title(),
-                        () -> assertThat(Warnings.of(player.property("case", each.text())))
-                                .hasSize(each.differences())));
+                        () -> assertThat(Refusals.of(player.property("case", each.text())))
+                                .hasSize(Math.min(1, each.differences()))));
     }
 
     @ParameterizedTest

@@ -121,7 +121,7 @@ class SentinelHostnamesTest {
     void shouldReportTheInitialMasterByAddressWhenItsNameIsNotUsable() {
         assertThat(initialMasterHost("localhost", "no", "yes")).isEqualTo("127.0.0.1");
         assertThat(initialMasterHost("localhost", "yes", "no")).isEqualTo("127.0.0.1");
-        assertThat(initialMasterHost("gone.invalid", "yes", "yes")).isEqualTo("127.0.0.1");
+        assertThat(initialMasterHost("gone.invalid", "yes", "yes")).isEqualTo("127.255.255.255");
     }
 
     private static Object initialMasterHost(String announced, String resolve, String announce) {

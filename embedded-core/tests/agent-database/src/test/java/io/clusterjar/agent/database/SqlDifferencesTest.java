@@ -14,7 +14,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.flywaydb.core.internal.database.h2.H2DatabaseType;
@@ -28,7 +27,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("slow")
-class SqlWarningsTest {
+class SqlDifferencesTest {
     private static final ApplicationWorkload SERVICE =
             ApplicationWorkload.of(JdbcService.class).property("url", JdbcService.MYSQL);
 
@@ -39,23 +38,32 @@ class SqlWarningsTest {
             statement.addBatch("delete from item");
             statement.addBatch("optimize table item");
             assertThatThrownBy(statement::executeBatch).isInstanceOf(SQLException.class);
-            assertThatThrownBy(() -> statement.execute("select " + "id, ".repeat(1000) + "id from item for share"))
-                    .isInstanceOf(SQLException.class);
-            for (int i = 0; i < 40; i++) {
-                String sql = "select f" + i / 2 + "('key" + i + "', " + i + ")";
-                assertThatThrownBy(() -> statement.execute(sql)).isInstanceOf(SQLException.class);
-            }
         }
     }
 
     @Test
-    void shouldQuoteEachRefusedStatementOnceUpToTheLimit() {
-        List<String> warnings = Warnings.of(SERVICE.scenario(Refused.class));
+    void shouldFailAtAStatementThatH2LacksAlthoughItsErrorIsCaught() {
+        assertThat(Refusals.of(SERVICE.scenario(Refused.class)))
+                .singleElement()
+                .asString()
+                .contains("syntax error", "optimize table item", "properties.hibernate.dialect=");
+    }
 
-        assertThat(warnings).hasSize(10);
-        assertThat(warnings.get(0)).contains("syntax error", "optimize table item", "properties.hibernate.dialect=");
-        assertThat(warnings.get(1)).contains("select id", "for share").hasSizeLessThan(1400);
-        assertThat(warnings.get(9)).contains("unknown function", "select f7(?, ..)");
+    public static class UnknownFunction implements Scenario {
+        @Override
+        public void run(Instances apps) throws SQLException {
+            Statement statement = DriverManager.getConnection(JdbcService.MYSQL).createStatement();
+            assertThatThrownBy(() -> statement.execute("select f7('key', 1), " + "id, ".repeat(1000) + "id from item"))
+                    .isInstanceOf(SQLException.class);
+        }
+    }
+
+    @Test
+    void shouldQuoteAStatementBrieflyAndWithoutItsValues() {
+        String message = Refusals.of(SERVICE.scenario(UnknownFunction.class)).getFirst();
+
+        assertThat(message).contains("unknown function", "select f7(?, ..)").doesNotContain("'key'");
+        assertThat(message.lines()).allMatch(line -> line.length() < 1400);
     }
 
     public static class Unchecked implements Scenario {
@@ -80,7 +88,7 @@ class SqlWarningsTest {
 
     @Test
     void shouldNotRepeatSideEffectsOrCompareResultsBeyondTheLimit() {
-        assertThat(Warnings.of(SERVICE.scenario(Unchecked.class)))
+        assertThat(Refusals.of(SERVICE.scenario(Unchecked.class)))
                 .singleElement()
                 .asString()
                 .contains("older snapshot", "id as inside");
@@ -103,7 +111,7 @@ class SqlWarningsTest {
 
     @Test
     void shouldIgnoreTheProbesOfASchemaToolButNotItsTables() {
-        assertThat(Warnings.of(SERVICE.scenario(Probing.class)))
+        assertThat(Refusals.of(SERVICE.scenario(Probing.class)))
                 .singleElement()
                 .asString()
                 .contains("tsvector");
@@ -121,7 +129,7 @@ class SqlWarningsTest {
 
     @Test
     void shouldNotAdviseJdbcPropertiesForR2dbc() {
-        assertThat(Warnings.of(SERVICE.scenario(WithoutJdbc.class)))
+        assertThat(Refusals.of(SERVICE.scenario(WithoutJdbc.class)))
                 .singleElement()
                 .asString()
                 .contains("R2DBC")
@@ -147,7 +155,7 @@ class SqlWarningsTest {
 
     @Test
     @Tag("long")
-    void shouldPrintNothingForFlywayHibernateAndSpringsReadCommitted() {
+    void shouldAcceptFlywayHibernateAndSpringsReadCommitted() {
         ApplicationWorkload shop = ApplicationWorkload.of(Shop.class)
                 .property("spring.datasource.url", JdbcService.MYSQL)
                 .property("spring.flyway.enabled", "true")
@@ -155,6 +163,6 @@ class SqlWarningsTest {
                 .property("spring.jpa.database-platform", "org.hibernate.dialect.MySQLDialect")
                 .property("spring.jpa.properties.hibernate.dialect", "org.hibernate.dialect.H2Dialect");
 
-        assertThat(Warnings.of(shop.scenario(ReadCommitted.class))).isEmpty();
+        assertThat(Refusals.of(shop.scenario(ReadCommitted.class))).isEmpty();
     }
 }

@@ -1,21 +1,17 @@
 package io.clusterjar.agent.internal.jdbc;
 
 import io.clusterjar.agent.internal.process.Task;
-import io.clusterjar.simulation.Run;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Warns of the statements of one run that a real server would execute differently. Called on the thread that sent the
+ * Fails a run at a statement that a real server would execute differently. Called on the thread that sent the
  * statement, while it has control.
  */
-public final class SqlWarnings {
-    /** The limit for each of the two kinds of warning. */
-    private static final int MAX_STATEMENTS = 10;
+final class SqlDifferences {
 
     /** H2's error codes for SQL that may be valid in another dialect. */
     private static final Map<Integer, String> UNSUPPORTED = Map.ofEntries(
@@ -42,22 +38,7 @@ public final class SqlWarnings {
     private static final List<String> PROBING =
             List.of("org.flywaydb.", "liquibase.", "org.hibernate.tool.schema.", "org.hibernate.engine.jdbc.env.");
 
-    private final Set<String> refused = new HashSet<>();
-    private final Set<String> outdated = new HashSet<>();
-
-    private String prefix = "";
-
-    private SqlWarnings() {}
-
-    /** Returns the warnings of a run. */
-    public static SqlWarnings of(Run run) {
-        return run.shared(SqlWarnings.class, SqlWarnings::new);
-    }
-
-    /** Names the test in later warnings. Tests share a class loader, which logs each text once. */
-    public void onTestStart(String test) {
-        prefix = test + ": ";
-    }
+    private SqlDifferences() {}
 
     /** Returns true if H2 could not parse a statement or resolve its names. */
     static boolean isCompileError(SQLException error) {
@@ -69,38 +50,34 @@ public final class SqlWarnings {
         return !DEFINITION.matcher(SqlText.words(sql)).lookingAt() && JdbcHooks.isCalledFrom(PROBING);
     }
 
-    void onError(String sent, SQLException error) {
+    static void onError(String sent, SQLException error) {
         String sql = H2.failedStatement(error, sent);
         String reason = MISSING.contains(error.getErrorCode())
                         && SYSTEM_OBJECT.matcher(SqlText.words(sql)).find()
                 ? "unknown system table or column"
                 : UNSUPPORTED.get(error.getErrorCode());
         if (reason != null) {
-            warn(
-                    refused,
-                    "H2 does not understand this statement (" + reason + "), so the code that depends on it was"
-                            + " not tested:\n    " + SqlText.quote(sql)
-                            + "\nUse SQL that H2 accepts in this test. If Hibernate wrote it, set "
-                            + OtherDatabase.HIBERNATE_DIALECT);
+            fail("sent SQL that H2 does not understand (" + reason + "), so the code that depends on it cannot be"
+                    + " tested:\n    " + SqlText.quote(sql)
+                    + "\nUse SQL that H2 accepts in this test. If Hibernate wrote it, set "
+                    + OtherDatabase.HIBERNATE_DIALECT);
         }
     }
 
-    void onOutdatedSnapshot(String sql) {
+    static void onOutdatedSnapshot(String sql) {
         if (!isProbe(sql)) {
-            warn(
-                    outdated,
-                    "MySQL would serve this query from an older snapshot, with a different result:\n    "
-                            + SqlText.quote(sql)
-                            + "\nAt REPEATABLE READ, its default, a transaction sees no commit after its first plain read."
-                            + " H2 returned the latest rows, which can hide a bug. If the code needs those, lock before"
-                            + " the first read, add FOR UPDATE, or use READ COMMITTED");
+            fail("sent a query that MySQL would serve from an older snapshot, with a different result:\n    "
+                    + SqlText.quote(sql)
+                    + "\nAt REPEATABLE READ, its default, a transaction sees no commit after its first plain read."
+                    + " H2 returned the latest rows, which can hide a bug. If the code needs those, lock before"
+                    + " the first read, add FOR UPDATE, or use READ COMMITTED");
         }
     }
 
-    private void warn(Set<String> logged, String message) {
+    private static void fail(String reason) {
         Task task = Task.current();
-        if (task != null && logged.size() < MAX_STATEMENTS && logged.add(message)) {
-            JdbcHooks.warn(task, prefix + message);
+        if (task != null) {
+            JdbcHooks.refuseUnlessWaived(task, reason);
         }
     }
 }

@@ -1,0 +1,61 @@
+package io.clusterjar.access.simulation;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.ConsoleWarning;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Prints the progress of a long sweep or shrinking. One that ends within the first interval is silent. Thread-safe. */
+public final class ProgressLog {
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final String name;
+    private final LongSupplier clockNs;
+    private final Consumer<String> out;
+    private final long startNs;
+    private long printedNs;
+    private long done;
+    private long failed;
+
+    /** The end of the first seed, which loads the classes and so does not predict the others. */
+    private long firstEndNs;
+
+    public ProgressLog(String name) {
+        this(name, System::nanoTime, ConsoleWarning::printLine);
+    }
+
+    ProgressLog(String name, LongSupplier clockNs, Consumer<String> out) {
+        this.name = name;
+        this.clockNs = clockNs;
+        this.out = out;
+        startNs = clockNs.getAsLong();
+        printedNs = startNs;
+    }
+
+    /** Counts a seed that has ended. */
+    public synchronized void onSeed(boolean passed, long total) {
+        long nowNs = clockNs.getAsLong();
+        failed += passed ? 0 : 1;
+        firstEndNs = ++done == 1 ? nowNs : firstEndNs;
+        long seedNs = done == 1 ? nowNs - startNs : (nowNs - firstEndNs) / (done - 1);
+        if (done < total) {
+            printIfDue(done + " of " + total + " seeds done, " + failed + " failed, " + timeLeft(seedNs, total - done));
+        }
+    }
+
+    /** Returns an estimate such as {@code about 2m5s left}. */
+    public static String timeLeft(long seedNs, long seeds) {
+        long seconds = Math.clamp(Math.round(seedNs / 1e9 * (double) seeds), 1, Integer.MAX_VALUE);
+        return "about " + Durations.format(Duration.ofSeconds(seconds)) + " left";
+    }
+
+    public synchronized void printIfDue(String text) {
+        long nowNs = clockNs.getAsLong();
+        if (nowNs - printedNs >= INTERVAL_NS) {
+            printedNs = nowNs;
+            out.accept("clusterjar: " + name + ": " + text);
+        }
+    }
+}
