@@ -120,6 +120,7 @@ class SanityChecksTest {
             strings = {
                 "CLIENT MAINT_NOTIFICATIONS ON; HELLO 4",
                 "SADD s; SADD s member",
+                "SET k v PX 100 IFEQ w; DELEX k IFEQ v; EVAL return(1) 0",
                 "RENAME absent other",
                 "EVAL return(redis.error_reply('ERR(sold-out)')) 0",
                 "EVALSHA ffffffffffffffffffffffffffffffffffffffff 0"

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,9 @@ public final class CommandOutcomes {
     private static final Pattern INVALID = Pattern.compile("CROSSSLOT |WRONGTYPE |ERR (unknown (sub)?command"
             + "|wrong number of arg|syntax error|Unsupported option|invalid expire|value is not|Error compiling"
             + "|Function not found|.*not allowed in cluster mode|.*user_(script|function))");
+
+    /** Spring Integration's locks try these commands of Redis 8.4 once, and then use a script instead. */
+    private static final List<String> REPLACED_BY_SCRIPT = List.of("DELEX", "SET IFEQ");
 
     private final Set<String> succeeded = new LinkedHashSet<>();
     private final Map<String, String> rejected = new LinkedHashMap<>();
@@ -65,6 +69,9 @@ public final class CommandOutcomes {
         if (out.buffer()[start] != '-') {
             succeeded.add(hasRoom ? name : "");
             succeeded.add(hasRoom ? formOf(name, args) : "");
+            if (isScript(name)) {
+                succeeded.addAll(REPLACED_BY_SCRIPT);
+            }
             return;
         }
         String error = Bytes.text(out.buffer(), start + 1, Math.min(out.length() - start - 1, MAX_ERROR_BYTES))
@@ -91,7 +98,7 @@ public final class CommandOutcomes {
                 form.append(' ').append(args.text(i));
             }
         }
-        return form.toString();
+        return name.equals("SET") && form.indexOf(" IFEQ") > 0 ? "SET IFEQ" : form.toString();
     }
 
     private static String sha1Of(Args args) {
