@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.RedisErrorException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.outbox.KeyEventDelivery;
 import io.clusterjar.edge.internal.outbox.KeyQueue;
@@ -140,10 +141,12 @@ final class SimulatedOutbox implements AutoCloseable {
 
     String findUndelivered() {
         for (ClusterNode master : site.cluster.masters()) {
-            if (Handles.server(master).managedNode().isLoading()) {
-                return master.name() + " is loading";
-            } else if (!((List<?>) master.execute("KEYS", "clusterjar:outbox:*")).isEmpty()) {
-                return master.name() + " has undelivered events";
+            try {
+                if (!((List<?>) master.execute("KEYS", "clusterjar:outbox:*")).isEmpty()) {
+                    return master.name() + " has undelivered events";
+                }
+            } catch (RedisErrorException e) {
+                return master.name() + " does not serve yet: " + e.getMessage();
             }
         }
         return "";
