@@ -74,6 +74,8 @@ final class AofSyncer implements ConfigListener {
 
     /** Earlier files that stay open until their background sync ends. */
     private final List<Disk.Appender> retired = new ArrayList<>();
+    /** The file of each background fsync in progress. They can run in any order. */
+    private final List<Disk.Appender> inUse = new ArrayList<>();
 
     /** True while replies are held for an fsync. */
     private boolean holdingReplies;
@@ -254,13 +256,22 @@ final class AofSyncer implements ConfigListener {
         if (always) {
             holdReplies();
         }
-        before.syncAsync(failure -> {
-            retired.remove(before);
-            before.close();
+        syncAsync(before, failure -> {
             if (generation == startGeneration) {
                 closing--;
                 onSyncDone(failure);
             }
+        });
+    }
+
+    private void syncAsync(Disk.Appender file, Consumer<@Nullable Throwable> onDone) {
+        inUse.add(file);
+        file.syncAsync(failure -> {
+            inUse.remove(file);
+            if (!inUse.contains(file) && retired.remove(file)) {
+                file.close();
+            }
+            onDone.accept(failure);
         });
     }
 
@@ -413,7 +424,7 @@ final class AofSyncer implements ConfigListener {
             onDone.accept(e);
             return;
         }
-        open.syncAsync(onDone);
+        syncAsync(open, onDone);
     }
 
     /** Handles the completion of a background fsync. */

@@ -4,9 +4,11 @@ import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.disk.MemoryDisk;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,14 @@ public final class StrictDisk implements Disk {
     private final Set<String> full = new HashSet<>();
     /** Files with writes that a power failure could lose. */
     private final Set<String> unsynced = new HashSet<>();
+
+    private @Nullable List<Runnable> heldSyncs;
+
+    /** Returns a list that receives all further background fsyncs, for the caller to run. */
+    public List<Runnable> holdSyncs() {
+        heldSyncs = new ArrayList<>();
+        return heldSyncs;
+    }
 
     /** Makes writes to the file fail with ENOSPC. */
     public void failWrites(String name) {
@@ -92,6 +102,7 @@ public final class StrictDisk implements Disk {
     private final class StrictAppender implements Appender {
         private final String name;
         private final Appender file;
+        private boolean closed;
 
         StrictAppender(String name, Appender file) {
             this.name = name;
@@ -110,8 +121,20 @@ public final class StrictDisk implements Disk {
 
         @Override
         public void sync() {
+            if (closed) {
+                throw Disk.failure("fsync " + name + ": Bad file descriptor");
+            }
             file.sync();
             unsynced.remove(name);
+        }
+
+        @Override
+        public void syncAsync(Consumer<@Nullable Throwable> onDone) {
+            if (heldSyncs == null) {
+                Appender.super.syncAsync(onDone);
+            } else {
+                heldSyncs.add(() -> Appender.super.syncAsync(onDone));
+            }
         }
 
         @Override
@@ -126,6 +149,7 @@ public final class StrictDisk implements Disk {
 
         @Override
         public void close() {
+            closed = true;
             file.close();
         }
     }
