@@ -1,12 +1,9 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ModuleParameter;
-import io.clusterjar.engine.config.ModuleSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.time.SeededRandom;
-import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.ConfiguredRoleLayout;
@@ -19,6 +16,8 @@ import io.clusterjar.internal.launch.StartupClasses;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.internal.report.ConfigSummary;
+import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
@@ -35,7 +34,6 @@ import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -323,19 +321,10 @@ public final class DeploymentSpec {
         if (requested != null && requested != NodeEngine.EMBEDDED) {
             throw EngineLimits.embeddedOnly("virtual time", requested);
         }
-        VirtualAddresses used = announcesLoopback() ? addresses.onLoopback() : addresses;
+        String ofSentinels = sentinels == null ? "" : sentinels.shape().option("announce-ip");
+        VirtualAddresses used =
+                AnnouncedAddresses.includeLoopback(config(), ofSentinels) ? addresses.onLoopback() : addresses;
         return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed, used), null);
-    }
-
-    /** Returns true if the servers tell each other to connect to 127.0.0.1, where they must then be. */
-    private boolean announcesLoopback() {
-        List<String> names = List.of("localhost", VirtualAddresses.TUTORIAL.host());
-        for (ConfigKey key : List.of(ConfigKey.REPLICA_ANNOUNCE_IP, ConfigKey.CLUSTER_ANNOUNCE_IP)) {
-            if (names.contains(config().text(key))) {
-                return true;
-            }
-        }
-        return sentinels != null && names.contains(sentinels.shape().option("announce-ip"));
     }
 
     private RedisDeployment start(
@@ -445,29 +434,7 @@ public final class DeploymentSpec {
         if (managed != null) {
             out.append(' ').append(managed);
         }
-        ServerProfile profile = config().profile();
-        if (profile != ServerProfile.REDIS_7_2) {
-            out.append(" version=").append(profile.id());
-        }
-        if (config().hasModules()) {
-            ModuleSettings modules = config().modules();
-            out.append(" modules=").append(String.join(",", modules.ids()));
-            for (ModuleParameter parameter : modules.parameters()) {
-                if (!modules.text(parameter).equals(parameter.defaultValue())) {
-                    out.append(' ').append(parameter.name()).append('=').append(modules.text(parameter));
-                }
-            }
-        }
-        ServerConfig defaults = new ServerConfig(profile);
-        for (ConfigKey key : ConfigKey.values()) {
-            String value = config().text(key);
-            if (!value.equals(defaults.text(key)) && key != ConfigKey.CLUSTER_ENABLED) {
-                out.append(' ').append(key.configName()).append('=').append(key.sensitive() ? "***" : value);
-            }
-        }
-        config().commandRenames()
-                .forEach(renaming -> out.append(" rename-command=").append(renaming));
-        config().users().forEach(user -> out.append(" user=").append(user.split(" ", 2)[0]));
+        out.append(ConfigSummary.of(config()));
         if (launch.initialData() != null) {
             out.append(" initialData=").append(launch.initialData());
         }

@@ -200,6 +200,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
     public List<String> addresses() {
+        internal.onAddressRead();
         return nodes().stream().map(ClusterNode::address).toList();
     }
 

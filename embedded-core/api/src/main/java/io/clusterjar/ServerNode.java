@@ -66,18 +66,17 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     /** Returns the host that clients connect to, by default a loopback address. */
     public String host() {
+        server.deployment().onAddressRead();
         return server.clientAddress().host();
     }
 
     /** Returns the client port. A crash or {@link #restart()} does not change it. */
     public int port() {
-        server.deployment().onAddressRead();
         return server.clientAddress().port();
     }
 
     /** Returns the client address as {@code host:port}. */
     public String address() {
-        server.deployment().onAddressRead();
         return server.address();
     }
 

@@ -211,7 +211,7 @@ public final class SimulatedJedis {
 
     /** Creates an unpooled connection to one node. */
     public Jedis jedis(ClusterNode node) {
-        return new Jedis(sockets(new HostAndPort(node.host(), node.port())), config);
+        return new Jedis(sockets(HostAndPort.from(node.address())), config);
     }
 
     /** Returns a factory for virtual sockets to {@code address}, for building a custom client. */
@@ -222,7 +222,7 @@ public final class SimulatedJedis {
     private VirtualClusterProvider provider() {
         return VirtualClusterProvider.connect(
                 cluster.nodes().stream()
-                        .map(node -> new HostAndPort(node.host(), node.port()))
+                        .map(node -> HostAndPort.from(node.address()))
                         .toList(),
                 config,
                 this::sockets,

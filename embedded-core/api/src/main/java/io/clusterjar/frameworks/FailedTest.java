@@ -55,11 +55,17 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
      * @param notes lines that are never omitted
      * @param plan the steps of a simulation's fault plan, which replace the list of faults
      * @param begunSteps the number of steps that began before the failure
+     * @param extraLines the number of notes that may exceed the usual length of a message
      */
     public record Subject(
-            String label, RedisDeployment deployment, List<String> notes, List<String> plan, int begunSteps) {
+            String label,
+            RedisDeployment deployment,
+            List<String> notes,
+            List<String> plan,
+            int begunSteps,
+            int extraLines) {
         public Subject(String label, RedisDeployment deployment, List<String> notes) {
-            this(label, deployment, notes, List.of(), 0);
+            this(label, deployment, notes, List.of(), 0, 0);
         }
     }
 
@@ -112,8 +118,9 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
             parts.add(new FailedTest(type, name, file + suffix, directory)
                     .part(subject, subjects.size() > 1, failure, message));
         }
+        int extraLines = subjects.stream().mapToInt(Subject::extraLines).sum();
         int room = ReportLayout.MAX_LINES - (int) (message + "\n").lines().count() - 1;
-        List<String> lines = ReportLayout.fit(parts, room > 0 ? room : LINES_AFTER_LONG_MESSAGE - 1);
+        List<String> lines = ReportLayout.fit(parts, extraLines + (room > 0 ? room : LINES_AFTER_LONG_MESSAGE - 1));
         return DeploymentState.TITLE + "\n" + String.join("\n", lines);
     }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
@@ -104,22 +105,29 @@ final class EvidenceCollector {
         };
     }
 
-    void onPassed(boolean hasClients) {
+    void onPassed(Set<String> clients) {
         collectFaults();
         outcomes.succeeded().forEach(command -> evidence.confirm(SanityCheck.COMMANDS, command));
         outcomes.rejected()
-                .forEach((command, error) -> evidence.expect(
-                        SanityCheck.COMMANDS,
-                        command,
-                        ReportText.escape("The server rejected " + command + " every time: " + error)
-                                + ". Correct the request, or select the version and the modules that have it."));
-        if (deployment.wasAddressRead()) {
+                .forEach((command, error) ->
+                        evidence.expect(SanityCheck.COMMANDS, command, describeRejection(command, error)));
+        if (deployment.wasAddressRead() && settings.invariants.isEmpty()) {
             evidence.expect(
-                    SanityCheck.CLIENTS, "", "The test read a node's address, but sent no request. " + CLIENT_ADVICE);
+                    SanityCheck.CLIENTS,
+                    "",
+                    "The test called addresses(), uri() or host(), but sent no request. " + CLIENT_ADVICE);
         }
-        if (hasClients || outcomes.requests() > 0) {
+        // JUnit injects the client "jedis" whether or not the test uses it.
+        if (!Set.of("jedis").containsAll(clients) || outcomes.requests() > 0) {
             evidence.confirm(SanityCheck.CLIENTS, "");
         }
+    }
+
+    private static String describeRejection(String command, String error) {
+        boolean mayBeNewer = error.startsWith("ERR unknown") || error.startsWith("ERR syntax");
+        return ReportText.escape("The server rejected " + command + " every time: " + error.replaceFirst("\\.$", ""))
+                + ". Correct the request"
+                + (mayBeNewer ? ", or select the version and the modules that have it." : ".");
     }
 
     private void collectFaults() {
@@ -143,8 +151,8 @@ final class EvidenceCollector {
             evidence.expect(
                     SanityCheck.FAULTS,
                     "",
-                    "No fault met the workload in any seed. Repeat the requests until run.isOver(), with run.sleep(..)"
-                            + " between them, or raise the duration or the number of seeds.");
+                    "No fault met the workload in any seed. Raise the duration or the number of seeds. If a test returns"
+                            + " early, repeat its requests until run.isOver(), with run.sleep(..) between them.");
         }
         for (Trigger trigger : triggers) {
             if (trigger.fault() instanceof RequestFault request

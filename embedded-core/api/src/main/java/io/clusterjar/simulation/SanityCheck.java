@@ -34,6 +34,6 @@ public enum SanityCheck {
     /** Each checker of {@link Run#history} sees an operation. {@link Simulation#runSeed} judges this too. */
     HISTORY,
 
-    /** A test that reads the address of a node also sends a request, which an ordinary client cannot do. */
+    /** A test without invariants that reads the nodes' addresses also sends a request, as no ordinary client can. */
     CLIENTS
 }

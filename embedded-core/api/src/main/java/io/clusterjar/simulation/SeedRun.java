@@ -19,7 +19,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.runtime.VirtualTimeRuntime;
-import io.clusterjar.runtime.disk.FaultyDisk;
 import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -44,9 +43,6 @@ final class SeedRun implements Run, DeploymentListener {
     static final String WORKLOAD = "workload";
 
     private static final String PLAN = "plan";
-    private static final String SIMULATED_CLIENT = "clients-are-simulated";
-    private static final String SIMULATION = "simulation-works";
-    private static final String NODE_SURVIVES = "node-lives";
 
     /** Sampling period of the watches. It divides no node timer period, so samples fall on different timer phases. */
     private static final long SAMPLE_PERIOD_NS = 97_000_000;
@@ -178,7 +174,7 @@ final class SeedRun implements Run, DeploymentListener {
             checkPlanClients();
         }
         if (violation == null) {
-            collector.onPassed(!runtime.clientNames().isEmpty());
+            collector.onPassed(runtime.clientNames());
         }
         return result();
     }
@@ -291,23 +287,11 @@ final class SeedRun implements Run, DeploymentListener {
 
     /** Handles an exception from a simulated thread, a client callback or the simulation runtime. */
     private void handleFailure(String source, Throwable failure) {
-        if (source.equals(VirtualTimeRuntime.BACKGROUND_SOURCE)) {
-            recordViolation(new InvariantViolation(SIMULATION, source + " failed: " + failure, failure));
-        } else {
-            handleFailure(failure);
-        }
+        recordViolation(Violations.of(source, failure, settings.workload));
     }
 
-    /** Handles an exception from the workload. */
     private void handleFailure(Throwable failure) {
-        if (failure instanceof InvariantViolation violated) {
-            recordViolation(violated);
-        } else if (!(settings.workload instanceof AppWorkload) && EvidenceCollector.isOfRealSocket(failure)) {
-            recordViolation(new InvariantViolation(
-                    SIMULATED_CLIENT, EvidenceCollector.CLIENT_ADVICE + " The failure was " + failure, failure));
-        } else {
-            recordViolation(new InvariantViolation(WORKLOAD, String.valueOf(failure), failure));
-        }
+        handleFailure(WORKLOAD, failure);
     }
 
     private void recordViolation(InvariantViolation found) {
@@ -340,17 +324,11 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public void onFailure(String node, Throwable failure) {
-        // Like Redis, a node exits if it cannot write nodes.conf, and a replica if it cannot write its AOF.
-        if (failure instanceof FaultyDisk.InjectedDiskException
-                || deployment.nodes().stream()
-                        .anyMatch(it -> it.name().equals(node)
-                                && Handles.server(it).managedNode().disk().explains(failure))) {
-            if (isOver()) {
-                runLater(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
-            }
-            return;
+        if (!Violations.isCausedByDiskFault(deployment, node, failure)) {
+            recordViolation(Violations.ofCrash(node, failure));
+        } else if (isOver()) {
+            runLater(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
         }
-        recordViolation(new InvariantViolation(NODE_SURVIVES, node + " crashed unexpectedly: " + failure, failure));
     }
 
     // ---- Run

@@ -110,6 +110,8 @@ class SanityChecksTest {
             SET k v; LPUSH k v             | rejected LPUSH every time: WRONGTYPE
             EVAL return(1) 0; EVAL nil() 0 | Error compiling script
             EVAL x.y() 0                   | nonexistent global variable
+            EVALSHA ffffffffffffffffffffffffffffffffffffffff 0 | NOSCRIPT
+            XREADGROUP GROUP g c STREAMS s > | NOGROUP
             """)
     void shouldFailWhenACommandIsAlwaysInvalid(String commands, String cause) {
         assertFails(repeating(commands.split("; ")), SanityCheck.COMMANDS, cause);
@@ -123,10 +125,18 @@ class SanityChecksTest {
                 "SET k v PX 100 IFEQ w; DELEX k IFEQ v; EVAL return(1) 0",
                 "RENAME absent other",
                 "EVAL return(redis.error_reply('ERR(sold-out)')) 0",
-                "EVALSHA ffffffffffffffffffffffffffffffffffffffff 0"
+                "EVALSHA 572625a1039fb30b308c236ab7091a2bd7724d22 0; SCRIPT FLUSH; EVAL return(2) 0; SCRIPT FLUSH"
             })
     void shouldIgnoreProbesAndErrorsThatDependOnTheData(String commands) {
         repeating(commands.split("; ")).run().assertPassed();
+    }
+
+    @Test
+    void shouldIgnoreAnInjectedError() {
+        repeating("SET k v")
+                .faults(FaultPlan.parse("@0s+5s request all commands=SET error=\"ERR unknown command\""))
+                .run()
+                .assertPassed();
     }
 
     @Test
@@ -175,6 +185,7 @@ class SanityChecksTest {
     @Test
     void shouldFailWhenATestReadsAnAddressButSendsNothing() {
         assertFails(of(run -> run.reached(run.redis().uri())), SanityCheck.CLIENTS, "the agent");
+        of(run -> run.reached(run.redis().node(0).address())).run().assertPassed();
         of(run -> run.redis().node(0).execute("SET", "k", run.redis().uri()))
                 .run()
                 .assertPassed();

@@ -173,6 +173,7 @@ final class HostNet implements Net {
 
     private OpenListener openVirtual(Listener requested, StreamAcceptor acceptor) {
         Address at = requested.address();
+        at = new Address(runtime.registry().virtualAddresses().replaceDefault(at.host()), at.port());
         Address address = at.port() == 0 ? at.withPort(runtime.ports().allocateVirtual(at.host())) : at;
         return new OpenListener(address, requested.plane(), register(address, acceptor), acceptor);
     }

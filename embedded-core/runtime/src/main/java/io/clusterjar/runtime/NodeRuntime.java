@@ -78,7 +78,7 @@ public abstract class NodeRuntime implements AutoCloseable {
         LongSupplier loopClock = new LongSupplier() {
             @Override
             public long getAsLong() {
-                return loopTimeNs();
+                return time.heartbeatNs();
             }
         };
         Consumer<Runnable> safepoint = new Consumer<>() {
@@ -435,10 +435,6 @@ public abstract class NodeRuntime implements AutoCloseable {
         }
         lingeringHosts.releaseSockets(steps);
         steps.rethrow();
-    }
-
-    private long loopTimeNs() {
-        return time.heartbeatNs();
     }
 
     /** Called during a clock advance after each iteration that did work. */

@@ -43,13 +43,15 @@ public final class SeedReport {
                             + " the simulation, so the cause below may not be a bug of the application",
                     failure);
         }
-        String shrunk = isShrinkable(result) && SeedShrinker.isEnabled(context)
-                ? SeedShrinker.shrink(shrinkable.apply(failure), result, context) + "before shrinking:\n"
-                : "";
+        SeedShrinker.Report shrunk = isShrinkable(result) && SeedShrinker.isEnabled(context)
+                ? SeedShrinker.shrink(shrinkable.apply(failure), result, context)
+                : new SeedShrinker.Report("", 0);
+        String notes =
+                (shrunk.text().isEmpty() ? "" : shrunk.text() + "before shrinking:\n") + describe(result, context);
         throw FailureReports.withReport(
                 failure,
                 FailedTests.ofSeed(result.seed(), context),
-                List.of(subject(result, run, shrunk + describe(result, context))),
+                List.of(subject(result, run, notes, shrunk.callLines())),
                 context);
     }
 
@@ -65,14 +67,15 @@ public final class SeedReport {
                 : new AssertionError(violation.toString(), violation);
     }
 
-    private static Subject subject(SeedResult result, Run run, String notes) {
+    private static Subject subject(SeedResult result, Run run, String notes, int extraLines) {
         return new Subject(
                 "seed " + result.seed(),
                 run.deployment(),
                 notes.lines().toList(),
                 AppWorkload.describeSteps(run, run.duration()),
                 AppWorkload.describeSteps(run, Collections.min(List.of(result.violatedAt(), run.duration())))
-                        .size());
+                        .size(),
+                extraLines);
     }
 
     private static String describe(SeedResult result, ExtensionContext context) {

@@ -21,6 +21,10 @@ public final class SeedShrinker {
     public static final String PARAMETER = "clusterjar.shrink";
 
     private static final int MAX_FAILURE_CHARS = 300;
+    private static final int LAST_CALLS = 12;
+
+    /** The lines of a report, and the number of calls among them, which do not count towards a message's limit. */
+    record Report(String text, int callLines) {}
 
     private SeedShrinker() {}
 
@@ -31,20 +35,27 @@ public final class SeedShrinker {
     }
 
     /** Shrinks the failure, writes its timeline and returns the report. */
-    static String shrink(Simulation simulation, SeedResult result, ExtensionContext context) {
+    static Report shrink(Simulation simulation, SeedResult result, ExtensionContext context) {
         try {
             Shrunk shrunk = simulation.shrink(result);
             Timeline timeline = shrunk.simulation().timelineOf(shrunk.after());
-            String description = describe(shrunk) + describeCalls(timeline);
+            List<String> calls = AppWorkload.describeCalls(timeline, LAST_CALLS);
+            String callLines = calls.isEmpty()
+                    ? ""
+                    : "calls around these faults, and the last ones:\n  " + String.join("\n  ", calls) + "\n";
+            String description = describe(shrunk) + callLines;
             List<String> page = FailedTests.ofShrunk(result.seed(), context)
                     .writePage(
                             timeline,
                             SeedReport.cause(shrunk.after().violation().orElseThrow()),
                             description);
-            return page.isEmpty() ? description : description + page.getFirst() + "\n";
+            return new Report(page.isEmpty() ? description : description + page.getFirst() + "\n", (int)
+                    callLines.lines().count());
         } catch (IllegalArgumentException e) {
-            return "cannot shrink, because the failure does not recur when only the test method is rerun: "
-                    + e.getMessage() + "\n";
+            return new Report(
+                    "cannot shrink, because the failure does not recur when only the test method is rerun: "
+                            + e.getMessage() + "\n",
+                    0);
         }
     }
 
@@ -64,11 +75,6 @@ public final class SeedShrinker {
                 .forEach(step -> out.append("  fault ").append(step).append('\n'));
         shrunk.deploymentChange().ifPresent(change -> out.append(change).append('\n'));
         return out.toString();
-    }
-
-    private static String describeCalls(Timeline timeline) {
-        List<String> calls = AppWorkload.callsAroundFaults(timeline);
-        return calls.isEmpty() ? "" : "calls around these faults:\n  " + String.join("\n  ", calls) + "\n";
     }
 
     /** Returns the failure on one line. Its values can differ from those of the original run. */

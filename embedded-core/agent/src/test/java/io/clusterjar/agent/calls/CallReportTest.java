@@ -4,6 +4,7 @@ import static io.clusterjar.agent.DeploymentType.STANDALONE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import io.clusterjar.agent.Instance;
@@ -55,6 +56,19 @@ class CallReportTest {
                 value = Counter.class,
                 deployment = STANDALONE,
                 seeds = "1",
+                faults = "@0s+1s call clients action=drop-reply pattern=INCR* nth=3; @0s+1s pause node-2")
+        void lostReply(Instances apps) {
+            for (int i = 0; i < 20; i++) {
+                catchThrowable(() -> apps.any().execute(() -> Counter.visit(1)));
+            }
+            assertThat(apps.run().deployment().describe().contains("drop-reply)"))
+                    .isFalse();
+        }
+
+        @SimulatedApplication(
+                value = Counter.class,
+                deployment = STANDALONE,
+                seeds = "1",
                 faults = "@0s+1s call clients action=pause pattern=EXPIRE*")
         void wrongCount(Instances apps) throws IOException {
             for (int i = 0; i < 20; i++) {
@@ -69,6 +83,7 @@ class CallReportTest {
 
     private List<String> failuresOf(String method) {
         return EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("clusterjar.shrink", "" + method.equals("lostReply"))
                 .configurationParameter("clusterjar.timeline.directory", directory.toString())
                 .selectors(selectMethod(Failing.class, method, Instances.class.getName()))
                 .execute()
@@ -89,6 +104,15 @@ class CallReportTest {
                 .singleElement()
                 .asString()
                 .startsWith("probes never reached: [requests-overlapped, fault-met-request]");
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldListTheCallsOfAShrunkFailureOnLinesOfTheirOwn() {
+        assertThat(failuresOf("lostReply").getFirst().lines().dropWhile(line -> !line.startsWith("shrunk in ")))
+                .anyMatch(line -> line.startsWith("clusterjar-replay: "))
+                .contains("calls around these faults, and the last ones:", "before shrinking:")
+                .anyMatch(line -> line.matches(".*s app-1 \\[call-\\d+] INCR .*drop-reply\\)"));
     }
 
     @SimulatedApplication(

@@ -15,6 +15,9 @@ import io.clusterjar.simulation.SanityCheck;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -59,6 +62,18 @@ class SwallowedFailuresTest {
                 case "forked-join" ->
                     assertThatThrownBy(ForkJoinPool.commonPool().submit(failing)::join)
                             .hasStackTraceContaining("the books differ");
+                case "stops-itself" ->
+                    assertThatThrownBy(
+                                    pool.scheduleAtFixedRate(() -> List.of().getFirst(), 0, 1, TimeUnit.SECONDS)::get)
+                            .hasCauseInstanceOf(NoSuchElementException.class);
+                case "cancelled" ->
+                    pool.scheduleAtFixedRate(
+                            () -> {
+                                throw new CancellationException();
+                            },
+                            0,
+                            1,
+                            TimeUnit.SECONDS);
                 case "every-order" -> spring.scheduleAtFixedRate(() -> ship(redis, _ -> true), SECOND);
                 case "first-order" -> pool.scheduleAtFixedRate(() -> ship(redis, _ -> true), 0, 1, TimeUnit.SECONDS);
                 case "one-order" -> spring.scheduleAtFixedRate(() -> ship(redis, "1"::equals), SECOND);
@@ -106,7 +121,7 @@ class SwallowedFailuresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get", "join", "handled", "forked-join", "one-order"})
+    @ValueSource(strings = {"get", "join", "handled", "forked-join", "one-order", "stops-itself", "cancelled"})
     void shouldPassWhenTheErrorIsRetrievedOrTheJobAlsoWorks(String name) {
         simulation(name).run().assertPassed();
     }

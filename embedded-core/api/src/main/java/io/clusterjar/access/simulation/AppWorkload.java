@@ -7,6 +7,7 @@ import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -45,8 +46,14 @@ public interface AppWorkload extends Workload {
         return Handles.deployment(run.deployment()).instances();
     }
 
-    /** Describes the calls around the faults of the run that a timeline shows; see {@link AppCalls}. */
-    static List<String> callsAroundFaults(Timeline timeline) {
-        return Handles.deployment(timeline).instances().calls().describeAroundFaults();
+    /** Describes the calls around the faults of the run that a timeline shows, and then its last calls. */
+    static List<String> describeCalls(Timeline timeline, int lastCalls) {
+        AppCalls calls = Handles.deployment(timeline).instances().calls();
+        List<String> lines = new ArrayList<>(calls.describeAroundFaults());
+        List<String> recent = calls.describeRecent();
+        recent.subList(Math.max(0, recent.size() - lastCalls), recent.size()).stream()
+                .filter(line -> !lines.contains(line))
+                .forEach(lines::add);
+        return lines;
     }
 }

@@ -429,7 +429,7 @@ public final class Deployment {
         topology.propagateTopology();
     }
 
-    /** Records that the test has asked for the port of a server. */
+    /** Records that the test has asked for the host or the addresses that a client needs. */
     public void onAddressRead() {
         addressRead = true;
     }

@@ -102,8 +102,7 @@ public final class Launcher implements AutoCloseable {
 
     /** Creates a stopped node and opens its disk. */
     private ManagedNode createNode(int index, NodeDefinition definition) {
-        return new ManagedNode(
-                index, definition.onDefaultHost(runtime.defaultHost()), spec.openDisk(definition, runtime.memory()));
+        return new ManagedNode(index, definition.onDefaultHost(runtime), spec.openDisk(definition, runtime.memory()));
     }
 
     private ManagedNode createAddedNode(int index) {

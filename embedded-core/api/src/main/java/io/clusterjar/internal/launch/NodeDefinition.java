@@ -12,6 +12,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.sentinel.SentinelEnvironment;
 import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.runtime.NodeRuntime;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -121,8 +122,9 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
                 && DefaultUser.isNoPass(config);
     }
 
-    /** Returns a copy that listens on {@code host} instead of the default loopback address and the wildcard. */
-    NodeDefinition onDefaultHost(String host) {
+    /** Returns a copy that listens on the runtime's host instead of the default loopback address and the wildcard. */
+    NodeDefinition onDefaultHost(NodeRuntime runtime) {
+        String host = runtime.defaultHost();
         if (host.equals(LOOPBACK) || !address.connectable().host().equals(LOOPBACK)) {
             return this;
         }

@@ -33,7 +33,7 @@ public final class Proxies {
     public ManagedNode open(NodeDefinition definition) {
         ManagedNode node = new ManagedNode(
                 ManagedNode.NO_INDEX,
-                definition.onDefaultHost(runtime.defaultHost()),
+                definition.onDefaultHost(runtime),
                 new MemoryDisk(definition.name(), runtime.memory()));
         runtime.atSafepoint(() -> {
             lifecycle.launch(node);

@@ -19,6 +19,8 @@ public final class DeploymentSummary {
     /** A race shows only in several consecutive calls. */
     private static final int CALLS_WEIGHT = 8;
 
+    private static final int FAULT_CALLS_WEIGHT = 2;
+
     private static final int STEPS_WEIGHT = 4;
 
     private DeploymentSummary() {}
@@ -141,14 +143,15 @@ public final class DeploymentSummary {
 
     /** Returns the calls around the faults of a simulated application, if it has had only a few. */
     public static Optional<Section> callsAroundFaults(Deployment deployment) {
-        List<String> lines = deployment.allInstances().isEmpty()
+        List<Item> items = deployment.allInstances().isEmpty()
                 ? List.of()
-                : deployment.instances().calls().describeAroundFaults();
-        List<Item> items = new ArrayList<>();
-        lines.forEach(line -> items.add(new Item(line, -items.size())));
+                : deployment.instances().calls().rankAroundFaults().stream()
+                        .map(line -> new Item(line.text(), -line.distance()))
+                        .toList();
         return items.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Section("calls around the faults", "calls around the faults", items, CALLS_WEIGHT));
+                : Optional.of(
+                        new Section("calls around the faults", "calls around the faults", items, FAULT_CALLS_WEIGHT));
     }
 
     /** Returns the last calls of a simulated application, if it has made any. Prefers the latest. */

@@ -8,7 +8,9 @@ import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.runtime.virtualnet.VirtualAddresses;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,5 +105,13 @@ public final class AnnouncedAddresses {
 
     private static void warn(String deployment, String problem, String remedy) {
         LazyLogger.of(AnnouncedAddresses.class).log(Level.WARNING, deployment + ": " + problem + ". " + remedy);
+    }
+
+    /** Returns true if the servers tell each other to connect to 127.0.0.1, where they must then be. */
+    public static boolean includeLoopback(ServerConfig config, String ofSentinels) {
+        List<String> names = List.of("localhost", VirtualAddresses.TUTORIAL.host());
+        return names.contains(config.text(ConfigKey.REPLICA_ANNOUNCE_IP))
+                || names.contains(config.text(ConfigKey.CLUSTER_ANNOUNCE_IP))
+                || names.contains(ofSentinels);
     }
 }

@@ -1,5 +1,7 @@
 package io.clusterjar.simulation.client;
 
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
@@ -191,7 +193,7 @@ public final class SimulatedClient {
 
     /** Sends a command like {@link #executeAsync(String...)}, but tries {@code first} regardless of the key. */
     public CompletableFuture<@Nullable Object> executeAsync(ClusterNode first, String... words) {
-        return send(new Address(first.host(), first.port()), words);
+        return send(Handles.server(first).clientAddress(), words);
     }
 
     private CompletableFuture<@Nullable Object> send(@Nullable Address first, String... words) {

@@ -187,7 +187,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private static String withOptionNames(String message) {
-        String text = message;
+        String text = message.replaceFirst(" If a test returns early, .*? between them\\.", "");
         for (SanityCheck check : SanityCheck.values()) {
             text = text.replace(
                     "waive SanityCheck." + check, "pass --waive " + check.name().toLowerCase(Locale.ROOT));

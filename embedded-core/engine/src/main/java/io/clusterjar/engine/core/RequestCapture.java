@@ -51,6 +51,9 @@ final class RequestCapture {
     void setRules(RequestRules rules, Function<Connection, String> libraries) {
         failed = rules.failed();
         outcomes = rules.outcomes();
+        if (outcomes != null) {
+            outcomes.ignoreErrorsOf(rules.rules());
+        }
         if (rules.isEmpty()) {
             journal = null;
         } else if (journal == null) {

@@ -6,6 +6,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Digests;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,15 +32,17 @@ public final class CommandOutcomes {
             Set.of("AUTH", "CLIENT", "CLUSTER", "COMMAND", "CONFIG", "HELLO", "INFO", "MODULE", "PUBSUB", "SENTINEL");
 
     /** The errors that no retry and no other data can avoid, and those that show a wrong use of a key. */
-    private static final Pattern INVALID = Pattern.compile("CROSSSLOT |WRONGTYPE |ERR (unknown (sub)?command"
-            + "|wrong number of arg|syntax error|Unsupported option|invalid expire|value is not|Error compiling"
-            + "|Function not found|.*not allowed in cluster mode|.*user_(script|function))");
+    private static final Pattern INVALID =
+            Pattern.compile("CROSSSLOT |WRONGTYPE |NOSCRIPT |NOGROUP |ERR (unknown (sub)?command"
+                    + "|wrong number of arg|syntax error|Unsupported option|invalid expire|value is not|Error compiling"
+                    + "|Function not found|.*not allowed in cluster mode|.*user_(script|function))");
 
     /** Spring Integration's locks try these commands of Redis 8.4 once, and then use a script instead. */
     private static final List<String> REPLACED_BY_SCRIPT = List.of("DELEX", "SET IFEQ");
 
     private final Set<String> succeeded = new LinkedHashSet<>();
     private final Map<String, String> rejected = new LinkedHashMap<>();
+    private final Set<String> injected = new HashSet<>();
     private final Predicate<String> isServer;
     private long requests;
 
@@ -50,6 +53,19 @@ public final class CommandOutcomes {
 
     public boolean isClient(String endpoint) {
         return !isServer.test(endpoint);
+    }
+
+    /** Ignores the errors that these rules inject, also after they have ended. */
+    public void ignoreErrorsOf(List<RequestRule> rules) {
+        for (RequestRule rule : rules) {
+            if (rule.action() instanceof RequestAction.Reject(String error)) {
+                injected.add(withoutArguments(error));
+            }
+        }
+    }
+
+    private static String withoutArguments(String error) {
+        return error.split("\\r|, with args", 2)[0];
     }
 
     /** Counts a request of the workload whose errors reach the test itself. */
@@ -74,9 +90,9 @@ public final class CommandOutcomes {
             }
             return;
         }
-        String error = Bytes.text(out.buffer(), start + 1, Math.min(out.length() - start - 1, MAX_ERROR_BYTES))
-                .split("\r|, with args", 2)[0];
-        if (hasRoom && INVALID.matcher(error).lookingAt()) {
+        String error = withoutArguments(
+                Bytes.text(out.buffer(), start + 1, Math.min(out.length() - start - 1, MAX_ERROR_BYTES)));
+        if (hasRoom && INVALID.matcher(error).lookingAt() && !injected.contains(error)) {
             boolean isOfForm = isScript(name) || error.contains("syntax") || error.contains("option");
             rejected.putIfAbsent(isOfForm ? formOf(name, args) : name, error);
         }
@@ -90,7 +106,7 @@ public final class CommandOutcomes {
     private static String formOf(String name, Args args) {
         if (isScript(name) && args.count() > 1) {
             boolean isSource = name.equals("EVAL") || name.equals("EVAL_RO");
-            return "the script " + (isSource ? sha1Of(args) : args.text(1));
+            return "the script " + (isSource ? sha1Of(args) : args.text(1).toLowerCase(Locale.ROOT));
         }
         StringBuilder form = new StringBuilder(name);
         for (int i = 2; i < args.count(); i++) {

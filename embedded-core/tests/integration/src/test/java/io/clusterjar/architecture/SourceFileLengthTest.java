@@ -62,6 +62,7 @@ class SourceFileLengthTest {
             Map.entry("Clients.java", "The pending requests and replies of one iteration, for all clients"),
             Map.entry("SimulatedBus.java", "One fixture: cluster state machines and the links between them"),
             Map.entry("RequestFaultsTest.java", "Each request fault over each transport"),
+            Map.entry("BlockingPrograms.java", "Table of programs whose outcomes are compared with the JVM's"),
             Map.entry("ScriptsLikeRedisTest.java", "Table of scripts whose replies are compared"),
             Map.entry("UnconnectedApplicationTest.java", "Table of Spring tests that one check must pass or fail"),
             Map.entry("ProxiesTest.java", "The public proxy API, for both kinds of proxy"));

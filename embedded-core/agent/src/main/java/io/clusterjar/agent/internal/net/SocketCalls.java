@@ -99,7 +99,9 @@ final class SocketCalls implements CallReader.Listener, Transit {
             unanswered.add(Optional.empty());
             return;
         }
-        AppCall call = new AppCall(calls, process.name(), Task.currentLabel(), text, stream);
+        Task task = Task.running();
+        String thread = task == null ? Thread.currentThread().getName() : task.label();
+        AppCall call = new AppCall(calls, process.name(), thread, text, stream);
         unanswered.add(Optional.of(call));
         inTransit.add(new Sent(call, sentBytes));
         if (!call.send()) {

@@ -25,7 +25,7 @@ final class Deadlocks {
         StringBuilder out = new StringBuilder("Deadlock:");
         for (int i = 0; i < cycle.size(); i++) {
             Task awaited = cycle.get((i + 1) % cycle.size());
-            out.append('\n').append(cycle.get(i).describe("waits for thread " + awaited.label()));
+            out.append('\n').append(Stacks.describe(cycle.get(i), "waits for thread " + awaited.label()));
         }
         return out.toString();
     }

@@ -136,7 +136,7 @@ final class Handoff {
             JdkThreads.start(task.thread(), scheduler.monitors().holder(task.thread()) != null);
         } catch (OutOfMemoryError e) {
             task.end();
-            scheduler.fail(new SimThreadStuckException(task.describe("could not start: " + e.getMessage())));
+            scheduler.fail(new SimThreadStuckException(Stacks.describe(task, "could not start: " + e.getMessage())));
             passTo(null);
         }
     }
@@ -165,7 +165,7 @@ final class Handoff {
     }
 
     private void abandon(Task task, String reason) {
-        SimThreadStuckException failure = new SimThreadStuckException(task.describe(reason));
+        SimThreadStuckException failure = new SimThreadStuckException(Stacks.describe(task, reason));
         clean = false;
         TaskLookup.addSuspects(1);
         task.abandon();

@@ -235,8 +235,10 @@ public final class Scheduler {
         Task task = ready.get(best);
         if (!task.isKilled()) {
             if (isLivelocked(nowNs)) {
-                fail(new SimThreadStuckException(task.describe("is in a livelock: threads switched " + limits.switches()
-                        + " times without virtual time passing")));
+                fail(new SimThreadStuckException(Stacks.describe(
+                        task,
+                        "is in a livelock: threads switched " + limits.switches()
+                                + " times without virtual time passing")));
                 return null;
             }
             runtime.trace().event(task.process().name(), task.name(), "runs", task.ordinal());

@@ -57,4 +57,9 @@ public final class Stacks {
                 || (type.startsWith("io.clusterjar.agent.internal.")
                         && Objects.equals(frame.getClassLoaderName(), loader.getName()));
     }
+
+    /** Returns a sentence about a thread, followed by its stack. Any thread may call this method. */
+    public static String describe(Task task, String predicate) {
+        return "Thread " + task.label() + " of " + task.process().name() + " " + predicate + of(task.thread());
+    }
 }

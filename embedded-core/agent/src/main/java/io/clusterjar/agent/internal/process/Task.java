@@ -121,12 +121,6 @@ public final class Task extends SimThread {
         return name().isEmpty() ? "virtual-" + ordinal : name();
     }
 
-    /** Returns the label of the calling thread. */
-    public static String currentLabel() {
-        Task task = running();
-        return task == null ? Thread.currentThread().getName() : task.label();
-    }
-
     @Override
     public boolean isDone() {
         return state == State.ENDED || state == State.ABANDONED;
@@ -438,7 +432,7 @@ public final class Task extends SimThread {
     public void failLater(String reason, Function<String, RuntimeException> failure) {
         if (!killed) {
             outsideDepth++;
-            scheduler.fail(failure.apply(describe(reason)));
+            scheduler.fail(failure.apply(Stacks.describe(this, reason)));
             outsideDepth--;
         }
     }
@@ -451,10 +445,5 @@ public final class Task extends SimThread {
     @Override
     public String reportedStack() {
         return Stacks.of(thread);
-    }
-
-    /** Returns a sentence about this thread, followed by its stack. Any thread may call this method. */
-    public String describe(String predicate) {
-        return "Thread " + label() + " of " + process.name() + " " + predicate + Stacks.of(thread);
     }
 }

@@ -15,8 +15,8 @@ final class ForeignThreads {
     /** Fails the run of a task on which the calling foreign thread has acted. */
     static void report(Task target, String verb) {
         Thread foreign = Thread.currentThread();
-        String message = target.describe("was " + verb + " by thread " + foreign.getName() + ADVICE) + "\nThread "
-                + foreign.getName() + Stacks.of(foreign);
+        String message = Stacks.describe(target, "was " + verb + " by thread " + foreign.getName() + ADVICE)
+                + "\nThread " + foreign.getName() + Stacks.of(foreign);
         target.process().scheduler().runtime().threads().reportForeignFailure(new SimThreadStuckException(message));
     }
 

@@ -11,9 +11,12 @@ import io.clusterjar.internal.simulation.app.AppCall;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SanityCheck;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ import org.objectweb.asm.Opcodes;
 public final class JobHooks {
     private static final String SPRING = "org/springframework/scheduling/support/";
     private static final int MAX_CALLS = 1_000;
+    private static final int MAX_KEPT = 100;
 
     /** One run of a job. */
     private static final class Job implements Consumer<AppCall> {
@@ -71,6 +75,24 @@ public final class JobHooks {
         @Override
         public void onKill() {
             jobs.forEach(job -> callsOf(job.task).removeObserver(job));
+        }
+    }
+
+    private record Thrown(Throwable failure, List<String> subjects) {}
+
+    /** The last exceptions of a run's jobs. */
+    private static final class Stopped {
+        final Deque<Thrown> recent = new ArrayDeque<>();
+
+        static Stopped of(Run run) {
+            return run.shared(Stopped.class, Stopped::new);
+        }
+
+        void add(Throwable failure, List<String> subjects) {
+            if (recent.size() == MAX_KEPT) {
+                recent.remove();
+            }
+            recent.add(new Thrown(failure, subjects));
         }
     }
 
@@ -169,16 +191,37 @@ public final class JobHooks {
             }
             SwallowedErrors.onLogged(job, failure);
             Run run = job.task.process().scheduler().run();
-            if (failure instanceof Exception && !job.task.isKilled() && !mayBeCausedByFault(job)) {
+            if (failure instanceof Exception
+                    && !job.task.isKilled()
+                    && !isCancellation(failure)
+                    && !mayBeCausedByFault(job)) {
                 StackTraceElement[] frames = failure.getStackTrace();
                 String message = ReportText.escape("The scheduled job " + job.name + " threw whenever it had work, also"
                         + " without a fault: " + failure + (frames.length == 0 ? "" : " at " + frames[0]));
+                Stopped.of(run).add(failure, job.subjects());
                 for (String subject : job.subjects()) {
                     RunEvidence.of(run).expect(SanityCheck.JOBS, subject, message + ". Correct the job or its set-up.");
                 }
             }
         } finally {
             Task.reenter(task);
+        }
+    }
+
+    private static boolean isCancellation(Throwable failure) {
+        return Thread.currentThread().isInterrupted()
+                || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_KEPT)
+                        .anyMatch(cause ->
+                                cause instanceof InterruptedException || cause instanceof CancellationException);
+    }
+
+    /** Excuses a job whose exception the application has retrieved from its future. */
+    static void onRetrieved(Run run, Throwable failure) {
+        for (Thrown each : Stopped.of(run).recent) {
+            if (each.failure().equals(failure)) {
+                each.subjects().forEach(subject -> RunEvidence.of(run).confirm(SanityCheck.JOBS, subject));
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SanityCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.RunnableScheduledFuture;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +149,7 @@ public final class SwallowedErrors {
             return;
         }
         try {
+            JobHooks.onRetrieved(task.process().scheduler().run(), Objects.requireNonNull(failure));
             List<Pending> pending = of(task.process().scheduler().run()).pending;
             Throwable cause = failure;
             for (int depth = 0; cause != null && !pending.isEmpty() && depth < MAX_PENDING; depth++) {

@@ -9,6 +9,7 @@ import io.clusterjar.agent.internal.process.TaskExit;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Hooks for the life cycle of threads. A hook that returns true has replaced the JDK's method. */
@@ -92,7 +93,7 @@ public final class ThreadHooks {
         if (target.isControlledByCaller()) {
             Task caller = Task.leave();
             try {
-                if (caller != null && caller.process().isAlive()) {
+                if (caller != null && caller.process().isAlive() && !isHousekeeping(thread)) {
                     AppWorkload.instancesOf(target.process().scheduler().run())
                             .calls()
                             .onInterrupt(caller.process().name(), caller.label(), target.label());
@@ -105,6 +106,13 @@ public final class ThreadHooks {
             ForeignThreads.report(target, "interrupted");
         }
         return true;
+    }
+
+    /** Returns true if the JDK only ends one of its idle threads, which would crowd a report. */
+    private static boolean isHousekeeping(Thread target) {
+        return target.getName().startsWith("HttpClient-")
+                || Stream.of(new Throwable().getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("interruptIdleWorkers"));
     }
 
     public static boolean isInterruptPending(Thread thread) {

@@ -99,6 +99,10 @@ public final class AppCalls {
 
     /** Describes the calls before and after each fault, unless the run has had many, as it does before shrinking. */
     public List<String> describeAroundFaults() {
+        return rankAroundFaults().stream().map(FaultWindows.Ranked::text).toList();
+    }
+
+    public List<FaultWindows.Ranked> rankAroundFaults() {
         return windows.describe();
     }
 
