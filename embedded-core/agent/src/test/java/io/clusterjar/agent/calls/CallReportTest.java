@@ -59,7 +59,7 @@ class CallReportTest {
                 faults = "@0s+1s call clients action=drop-reply pattern=INCR* nth=3; @0s+1s pause node-2")
         void lostReply(Instances apps) {
             for (int i = 0; i < 20; i++) {
-                catchThrowable(() -> apps.any().execute(() -> Counter.visit(1)));
+                var _ = catchThrowable(() -> apps.any().execute(() -> Counter.visit(1)));
             }
             assertThat(apps.run().deployment().describe().contains("drop-reply)"))
                     .isFalse();

@@ -44,7 +44,7 @@ class FaultReportTest {
             Instance app = apps.any();
             Thread.sleep(5_000);
             for (int attempt = 0; attempt < 2; attempt++) {
-                catchThrowable(() -> app.execute(() -> award(app, "points")));
+                var _ = catchThrowable(() -> app.execute(() -> award(app, "points")));
             }
             for (int i = 0; i < 50; i++) {
                 award(app, "other:" + i);

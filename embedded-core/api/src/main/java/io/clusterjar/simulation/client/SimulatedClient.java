@@ -1,7 +1,5 @@
 package io.clusterjar.simulation.client;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;

@@ -51,6 +51,7 @@ public final class PoolHooks {
     }
 
     /** Passes a delayed task to the scheduler of the process. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The hook of a method whose result type is not public.
     public static Object schedule(ForkJoinPool pool, Object task) {
         return ProcessPools.current().schedule((ForkJoinTask<?>) task);
     }

@@ -70,6 +70,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Small programs that each make one blocking or scheduling call of the JDK. A name starts with its class and method. */
+@SuppressWarnings({"WaitNotInLoop", "ThreadPriorityCheck", "FutureReturnValueIgnored"}) // These calls are under test.
 final class BlockingPrograms {
     /** Prepares a call, which blocks until its timeout or until the stage is released. */
     interface Program {
@@ -282,7 +283,7 @@ final class BlockingPrograms {
         add("Exchanger.exchange(ms)", s -> () -> new Exchanger<>().exchange("mine", s.ms, MILLISECONDS));
         add("ConcurrentHashMap.computeIfAbsent", s -> {
             Map<String, Object> map = new ConcurrentHashMap<>();
-            s.hold(hold -> map.computeIfAbsent("key", _ -> call(done(hold::run))));
+            s.hold(hold -> map.computeIfAbsent("key", _ -> call(done(hold))));
             return () -> map.computeIfAbsent("key", _ -> "second");
         });
     }
@@ -479,7 +480,7 @@ final class BlockingPrograms {
             add("StableValue.orElseSet", s -> {
                 Class<?> type = Class.forName("java.lang.StableValue");
                 Object value = invoke(type, null, "of");
-                s.hold(hold -> invoke(type, value, "orElseSet", (Supplier<?>) () -> call(done(hold::run))));
+                s.hold(hold -> invoke(type, value, "orElseSet", (Supplier<?>) () -> call(done(hold))));
                 return () -> invoke(type, value, "orElseSet", (Supplier<?>) () -> "second");
             });
         }

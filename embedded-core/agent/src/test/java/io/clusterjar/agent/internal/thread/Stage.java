@@ -55,6 +55,7 @@ final class Stage {
     }
 
     /** Returns the outcome of a program. {@code patience} is the time in which it can end without a release. */
+    @SuppressWarnings("ThreadPriorityCheck") // Any other wait would consume the interrupt.
     String run(BlockingPrograms.Program program, Duration patience) throws Exception {
         Callable<?> call = program.prepare(this);
         AtomicReference<String> outcome = new AtomicReference<>();
