@@ -12,6 +12,13 @@ import org.jspecify.annotations.Nullable;
  * A Redis node of a cluster, Sentinel or standalone deployment. This class exposes the node's state and runs commands
  * on it. The methods that inject faults are inherited from {@link ServerNode}.
  *
+ * <p>As in Redis, a cluster replica that is down, cut off or behind a slow link during a failover goes on replicating
+ * from the old master if it receives that node's ping first. Valkey follows the new master. Such a replica is in sync,
+ * but redirects reads, cannot be elected, and does not count for {@code WAIT} or {@code min-replicas-to-write}. The
+ * cluster can then migrate a spare replica of another shard, which can leave that shard with too few. The replica stays
+ * with the old master across restarts, until a slot changes its owner, a cleanup runs between tests, or it gets
+ * {@code CLUSTER REPLICATE}.
+ *
  * @since 0.1.0
  */
 public final class ClusterNode extends ServerNode {

@@ -68,6 +68,10 @@ public final class Cut {
     /**
      * Returns a copy that blocks only traffic from the first side to the second. With {@code isolate}, it blocks the
      * traffic that the isolated group sends.
+     *
+     * <p>This acts like a proxy that holds one direction. A firewall stalls both directions, because it also drops
+     * TCP's acknowledgements. After a one-way cut from a master to its replica, {@code NOREPLICAS} starts after 60 s
+     * here, and after 11 s behind a firewall.
      */
     public Cut oneWay() {
         return new Cut(mode, planes, true);

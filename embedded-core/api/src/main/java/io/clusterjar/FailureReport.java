@@ -34,6 +34,12 @@ import java.util.stream.IntStream;
  *
  * <p>A timeout is not detected if the client keeps its connection and sends no write until the reply has arrived.
  *
+ * <h2>Advice in Spring tests</h2>
+ *
+ * The report names the settings that a Lettuce connection factory lacks if the factory has used the old master and has
+ * not switched to the new one. A timeout over 10s, or a refresh period over 30s, counts as missing. There is no advice
+ * for other clients, or with real servers.
+ *
  * <h2>Sizes</h2>
  *
  * The failure message has at most 25 lines. They include the assertion, which is never shortened. After an assertion of

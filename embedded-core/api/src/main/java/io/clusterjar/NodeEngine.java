@@ -51,6 +51,13 @@ public enum NodeEngine {
      * <p>It rejects {@code bind}, {@code cluster-port} and announced addresses, and ignores {@code protected-mode}. If
      * your files redefine the default user, it adds the user {@code clusterjar-control}.
      *
+     * <p>Network faults act in a relay, which accepts connections even during a cut. A one-way cut therefore passes the
+     * other direction of new connections: a master that cannot send still learns that it was replaced.
+     *
+     * <p>For a server newer than every {@link ServerVersion}, this engine accepts the files that {@code REDIS_8_8} or
+     * {@code VALKEY_9_1} accepts, and passes new directives on. {@link #EXTERNAL} accepts only those that
+     * {@code REDIS_7_2} accepts.
+     *
      * <p>The start takes a few seconds, because a real master waits two seconds before it serves requests.
      */
     PROCESS,

@@ -37,6 +37,26 @@ import java.util.function.Function;
  * <p>Each fixed group needs its own master. Transactions need a pool with a single server group, as in predixy.
  * {@code INFO} reports 0 for memory and CPU.
  *
+ * <p>For replica reads, set both {@code StaticSlaveReadPriority} and {@code DynamicSlaveReadPriority} to 100. The
+ * commands that predixy 7.0 added, such as {@code GETDEL}, are unknown. A {@code CustomCommand} block adds those that
+ * have a key and a single reply.
+ *
+ * <h2>What clients see</h2>
+ *
+ * As with the real predixy:
+ *
+ * <ul>
+ *   <li>After a master crashes, its clients get {@code ERR server connection close}, and then
+ *       {@code ERR no server connection avaliable} (sic) until the first refresh after the promotion. Failed
+ *       connections add up over the proxy's life, so the tenth restart of a server can give the second error at once.
+ *   <li>The proxy refreshes its topology every {@code RefreshInterval}, and not after a {@code MOVED}. With an interval
+ *       of more than two seconds, clients get {@code MOVED} or {@code ASK} for a new node until the next refresh.
+ *   <li>A blocking command, subscription or transaction has no timeout. If its server connection closes, the proxy
+ *       disconnects the client. The proxy follows no redirect for a blocking command.
+ *   <li>A client that has not logged in gets {@code ERR auth permission deny}, not {@code NOAUTH}. An {@code Auth}
+ *       entry without {@code Mode} permits nothing.
+ * </ul>
+ *
  * <h2>Comparison with predixy</h2>
  *
  * Recordings of predixy 1.0.5 cover about 220 commands in front of a healthy cluster or one Sentinel group. The replies

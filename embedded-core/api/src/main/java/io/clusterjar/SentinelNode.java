@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A restart restores the {@code sentinel} lines of the sentinel's own file. When a {@code directory(path)} is
  * reopened, the last reported master is master again, and the builder's options override the files.
  *
+ * <p>To crash the leader of a failover, first crash the master. Then send one sentinel
+ * {@code SENTINEL SIMULATE-FAILURE crash-after-election}, or {@code crash-after-promotion}. Any sentinel can win the
+ * election, so also send it {@code SENTINEL FAILOVER} before the sentinels start a failover themselves. It crashes, and
+ * the others then fail over.
+ *
  * @since 0.1.0
  */
 public final class SentinelNode extends ServerNode {

@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Through a race, nutcracker also ejects a server that is at {@code maxclients}. The emulation does not. Statistics
  * can differ in rare cases, and so can the error or reply that precedes a disconnection.
  *
+ * <p>{@code client_connections}, {@code backlog} and {@code reuseport} are accepted and ignored.
+ *
  * @since 0.1.0
  */
 public final class Twemproxy extends ProxySpec {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
-/** Checks {@link FailureReport#attach}, which is named in {@code docs/guides/tests/failure-reports.md}. */
+/** Checks {@link FailureReport#attach}, which is named in {@code docs/guides/tests/troubleshooting.md}. */
 class FailureReportsPageTest {
     @AutoClose
     final EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 
-/** The snippets about endpoints in docs/guides/tests/managed-services.md, and the injected clients that it describes. */
+/** The snippets about endpoints in docs/guides/tests/topologies.md, and the injected clients that it describes. */
 @RedisStandalone(replicas = 1, customizer = ManagedServicesGuideTest.Managed.class)
 class ManagedServicesGuideTest {
     static class Managed implements DeploymentCustomizer<EmbeddedRedisBuilder> {

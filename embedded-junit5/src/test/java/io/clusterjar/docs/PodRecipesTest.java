@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Shows how Lettuce handles a node at a new address and a loading replica; see guides/tests/managed-services.md. */
+/** Shows how Lettuce handles a node at a new address and a loading replica; see guides/tests/topologies.md. */
 @RedisCluster(replicas = 1)
 @SuppressWarnings("try") // the faults are only closed
 class PodRecipesTest {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of guides/tests/sentinel.md. */
+/** Runs the snippets of guides/tests/topologies.md. */
 class SentinelGuideTest {
     @Test
     void shouldPromoteReplicaWhenMasterCrashes() {

@@ -112,7 +112,7 @@ class SimulationPagesTest {
 
     @Test
     void shouldParseEveryFaultPlanWhenThePagesShowOne() throws IOException {
-        List<String> plans = STEP.matcher(page(GETTING_STARTED) + page(FAULT_PLANS) + page("guides/tests/chaos.md"))
+        List<String> plans = STEP.matcher(page(GETTING_STARTED) + page(FAULT_PLANS) + page("guides/tests/recipes.md"))
                 .results()
                 .map(match -> match.group())
                 .toList();

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the snippet of docs/guides/tests/timeline.md. */
+/** Runs the snippet of docs/guides/tests/troubleshooting.md. */
 class TimelinePageTest {
     @Test
     void shouldWriteCustomEventsToThePage(@TempDir Path directory) {

@@ -69,6 +69,27 @@ import io.clusterjar.RedisDeployment;
  * reconnects; use the client once more in that test. If a library loses a subscription, a warning names the
  * channel.
  *
+ * <h2>What a cleanup does not repair</h2>
+ *
+ * <ul>
+ *   <li>A kept Lettuce connection without {@code autoReconnect}, or one that Spring Boot 4 closes when it pauses a
+ *       cached context. Get a connection for each use.
+ *   <li>A subscription of Lettuce without {@code autoReconnect}. Add {@code @DirtiesContext} to the tests with faults.
+ *   <li>A reactive stream that has ended with an error, or a sharded subscription whose slot has moved. Subscribe in
+ *       each test.
+ *   <li>A listener container that is wrapped in your own Java proxy, or created after its bean. Make it a bean.
+ *   <li>A message listener behind predixy after a power loss.
+ *   <li>With Spring Boot 4.0, a {@code StreamMessageListenerContainer} bean, which Spring stops between test classes.
+ *       Set {@code autoStartup(true)} in its options.
+ *   <li>A poll of seven seconds or more that Redisson has lost in a long fault, and on real servers a pop that Lettuce
+ *       has given up. Use a shorter poll.
+ *   <li>A Jedis pool that blocking consumers exhaust, so that a subscriber cannot reconnect. Raise {@code max-active}.
+ *   <li>Redisson's scripts, if it connects through a network proxy or to a second {@code bind} address. Call
+ *       {@code setUseScriptCache(false)}.
+ *   <li>The local cache of Redisson's {@code RLocalCachedMap}. Call {@code getCachedMap().clear()} in
+ *       {@code @AfterEach}; {@code clearLocalCache()} throws while a fault is active.
+ * </ul>
+ *
  * @since 0.1.0
  */
 public enum BetweenTests {

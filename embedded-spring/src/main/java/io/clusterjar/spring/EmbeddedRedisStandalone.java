@@ -80,7 +80,7 @@ public @interface EmbeddedRedisStandalone {
 
     /**
      * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
-     * or to Redis 7.2.
+     * or else to Redis 7.2. With {@link #modules} on embedded nodes, that default is Redis 8.8.
      */
     ServerVersion[] version() default {};
 
