@@ -18,6 +18,7 @@ class CommandsInManualTest {
     /** The options of other programs, and the directives of the server, that the manual shows on their own. */
     private static final Set<String> FOREIGN = Set.of(
             "--enable-final-field-mutation",
+            "--enable-preview",
             "--loadmodule",
             "--replicaof",
             "--sun-misc-unsafe-memory-access",

@@ -2,7 +2,6 @@ package io.clusterjar.access.simulation;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.ConsoleWarning;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,7 +22,7 @@ public final class ProgressLog {
     private long firstEndNs;
 
     public ProgressLog(String name) {
-        this(name, System::nanoTime, ConsoleWarning::printLine);
+        this(name, ConsoleWarning::realTimeNs, ConsoleWarning::printLine);
     }
 
     ProgressLog(String name, LongSupplier clockNs, Consumer<String> out) {
@@ -41,14 +40,9 @@ public final class ProgressLog {
         firstEndNs = ++done == 1 ? nowNs : firstEndNs;
         long seedNs = done == 1 ? nowNs - startNs : (nowNs - firstEndNs) / (done - 1);
         if (done < total) {
-            printIfDue(done + " of " + total + " seeds done, " + failed + " failed, " + timeLeft(seedNs, total - done));
+            printIfDue(done + " of " + total + " seeds done, " + failed + " failed, "
+                    + Durations.timeLeft(seedNs, total - done));
         }
-    }
-
-    /** Returns an estimate such as {@code about 2m5s left}. */
-    public static String timeLeft(long seedNs, long seeds) {
-        long seconds = Math.clamp(Math.round(seedNs / 1e9 * (double) seeds), 1, Integer.MAX_VALUE);
-        return "about " + Durations.format(Duration.ofSeconds(seconds)) + " left";
     }
 
     public synchronized void printIfDue(String text) {

@@ -9,6 +9,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;
+import io.clusterjar.internal.report.Section.Item;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import java.io.UncheckedIOException;
@@ -88,6 +89,15 @@ public final class DeploymentReport {
         return deployment.allInstances().isEmpty()
                 ? List.of()
                 : deployment.instances().calls().describeRecent();
+    }
+
+    /** Returns the calls of a simulated application around its faults. Prefers those nearest to one. */
+    public static List<Item> callsAroundFaults(Deployment deployment) {
+        return deployment.allInstances().isEmpty()
+                ? List.of()
+                : deployment.instances().calls().rankAroundFaults().stream()
+                        .map(line -> new Item(line.text(), -line.distance()))
+                        .toList();
     }
 
     /** Returns a line for each node, sentinel and proxy, in start order. Must be called in a query. */

@@ -143,11 +143,7 @@ public final class DeploymentSummary {
 
     /** Returns the calls around the faults of a simulated application, if it has had only a few. */
     public static Optional<Section> callsAroundFaults(Deployment deployment) {
-        List<Item> items = deployment.allInstances().isEmpty()
-                ? List.of()
-                : deployment.instances().calls().rankAroundFaults().stream()
-                        .map(line -> new Item(line.text(), -line.distance()))
-                        .toList();
+        List<Item> items = DeploymentReport.callsAroundFaults(deployment);
         return items.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -1,7 +1,7 @@
 package io.clusterjar.cli.simulate;
 
-import io.clusterjar.access.simulation.ProgressLog;
 import io.clusterjar.cli.support.Text;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.Progress;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ final class ProgressDisplay implements Consumer<Progress>, AutoCloseable {
         String counts = done + " of " + Text.count(total, "seed") + ", " + progress.failed() + " failed";
         long elapsedNs = System.nanoTime() - startNs;
         if (done < total && elapsedNs >= ESTIMATE_AFTER_NS) {
-            counts += ", " + ProgressLog.timeLeft(elapsedNs / done, total - done);
+            counts += ", " + Durations.timeLeft(elapsedNs / done, total - done);
         }
         if (terminal) {
             int filled = (int) (done * BAR_WIDTH / total);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The names of a site's machines and the fault {@code dns}, in virtual time. */
 class SiteNamesTest {
-    private static final Answer FOUND = new Answer(List.of("127.0.0.1"), false);
+    private static final Answer FOUND = new Answer(List.of("127.255.255.255"), false);
     private static final Answer MISSING = new Answer(List.of(), false);
     private static final Answer PENDING = new Answer(List.of(), true);
 
@@ -46,7 +46,7 @@ class SiteNamesTest {
     @Test
     void shouldKnowOnlyTheNodesAndLocalhost() {
         assertThat(names.resolve("NODE-2")).isEqualTo(FOUND);
-        assertThat(names.resolve("localhost")).isEqualTo(FOUND);
+        assertThat(names.resolve("localhost").addresses()).containsExactly("127.0.0.1");
         assertThat(names.resolve("node-9")).isEqualTo(MISSING);
     }
 

@@ -126,4 +126,10 @@ public final class Durations {
             }
         }
     }
+
+    /** Returns an estimate such as {@code about 2m5s left}. */
+    public static String timeLeft(long eachNs, long count) {
+        long seconds = Math.clamp(Math.round(eachNs / 1e9 * (double) count), 1, Integer.MAX_VALUE);
+        return "about " + format(Duration.ofSeconds(seconds)) + " left";
+    }
 }
