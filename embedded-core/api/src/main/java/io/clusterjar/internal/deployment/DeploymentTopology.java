@@ -1,6 +1,8 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.OutsideNodes;
 import io.clusterjar.internal.managed.ControlPlane;
 import java.util.List;
@@ -189,13 +191,20 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
             }
             Optional<Server> master = node.master();
             if (master.isPresent() && master.get().isRunning()) {
-                boolean caughtUp = node.isLinkedTo(master.get())
-                        && node.replicationOffset() == master.get().replicationOffset();
+                boolean caughtUp =
+                        node.isLinkedTo(master.get()) && node.replicationOffset() == offsetFor(node, master.get());
                 if (!caughtUp) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    private static long offsetFor(Server replica, Server master) {
+        ManagedNode node = master.managedNode();
+        return node.kind() == NodeDefinition.Kind.REDIS
+                ? node.redisNode().inspector().offsetFor(replica.name())
+                : master.replicationOffset();
     }
 }

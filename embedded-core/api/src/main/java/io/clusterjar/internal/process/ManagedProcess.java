@@ -267,7 +267,7 @@ final class ManagedProcess {
         }
         String name = password.isEmpty() || user.isEmpty() ? "default" : user;
         Object psync = call("ACL", "DRYRUN", name, "PSYNC", "?", "-1");
-        boolean canSync = "OK".equals(psync) || !cluster && "OK".equals(call("ACL", "DRYRUN", name, "SYNC"));
+        boolean canSync = "OK".equals(psync) || "OK".equals(call("ACL", "DRYRUN", name, "SYNC"));
         return canSync ? null : "NOPERM " + psync;
     }
 

@@ -80,6 +80,11 @@ public final class NodeInspector {
         return replication.externalReplicas(offset);
     }
 
+    /** Returns the offset that the replica at an endpoint has when it is in sync. */
+    public long offsetFor(String replica) {
+        return replication.offsetFor(replica);
+    }
+
     /** Returns the number of full synchronisations that replicas have requested. */
     public long fullSyncs() {
         return env.stats().syncFull;

@@ -132,6 +132,8 @@ final class FullResyncs {
         for (ReplicaLink link : to) {
             if (link.usesPsync()) {
                 link.sendLine("+FULLRESYNC " + replication.replState().id() + " " + offset + "\r\n");
+            } else {
+                link.unknownOffset = offset;
             }
         }
     }

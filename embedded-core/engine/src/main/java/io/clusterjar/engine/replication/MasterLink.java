@@ -504,7 +504,7 @@ final class MasterLink implements StreamHandler {
     private void load(RdbReceiver received) {
         rdbReceiver = null;
         loadedBytes = received.receivedBytes();
-        boolean ackRequired = received.hasEofMark() && !plainSync;
+        boolean ackRequired = received.hasEofMark(); // also after SYNC, or the master sends no commands
         owner.onSnapshot(received.take(), masterId, masterOffset, new LoadCallback() {
             @Override
             public void onLoaded(boolean success) {

@@ -59,6 +59,9 @@ final class ReplicaLink {
     private boolean transferStarted;
     private boolean ackedAfterTransfer;
     private long streamedBytes;
+    /** The offset from which a replica counts that has used {@code SYNC}, and so has not learned it. */
+    long unknownOffset;
+
     private long lastQueuedBytes;
     // replaced rather than reset, to release a large buffer
     private ChunkedBuffer buffered = new ChunkedBuffer(Memory.UNLIMITED);

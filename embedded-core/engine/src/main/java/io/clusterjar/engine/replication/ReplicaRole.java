@@ -553,7 +553,7 @@ final class ReplicaRole implements MasterLink.Owner {
         dataset.notifyReceived();
         streamDb = SnapshotLoading.streamDatabase(dataset, replication, loaded);
         fullSyncs++;
-        canPartialResync = id != null;
+        canPartialResync = true; // after SYNC with a random ID, which no master knows
         linkLog.loaded();
         whenLoaded.onLoaded(true);
     }

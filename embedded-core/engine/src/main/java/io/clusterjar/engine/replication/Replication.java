@@ -421,6 +421,16 @@ public final class Replication
         return replicas().countExternalAcked(ackedOffset);
     }
 
+    /** Returns the offset that a replica has when it is in sync. After {@code SYNC}, it counts from its snapshot. */
+    public long offsetFor(String endpoint) {
+        for (ReplicaLink link : replicas().attached()) {
+            if (link.isOnline() && link.stream().peerEndpoint().equals(endpoint)) {
+                return offset() - link.unknownOffset;
+            }
+        }
+        return offset();
+    }
+
     /** Returns the offset of a replica after the command from its master that is running. */
     public long receivedOffset() {
         return offset() + replicaRole.uncountedBytes();
