@@ -75,3 +75,15 @@ test('shouldSuggestACommandThatWorksWhenFailOverTimesOut', async () => {
   await stateShown(page);
   assert.equal(await card('node-4').getAttribute('data-role'), 'master');
 });
+
+test('shouldWriteToTheNewShardWhenARunningWriterIsMoved', async () => {
+  await api('PUT', '/v1/clients/shop', { placeWith: 'node-1' });
+  await api('PUT', '/v1/clients/shop/writer', {});
+  await api('POST', '/v1/clock/advance', { duration: '1s' });
+
+  await api('PUT', '/v1/clients/shop', { placeWith: 'node-2' });
+  await api('POST', '/v1/clock/advance', { duration: '2s' });
+
+  const keys = node => harness.tool.redis(node, ['DBSIZE']);
+  assert.deepEqual([await keys('node-1'), await keys('node-2')], [10, 20]);
+});

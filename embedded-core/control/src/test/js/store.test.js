@@ -21,7 +21,7 @@ mock.timers.enable({ apis: ['setTimeout'] });
 store.subscribe((state, replaced) => published.push([state.name, replaced]));
 
 async function respond(name, status = 200) {
-  const json = () => ({ name, generation: 0, faults: [] });
+  const json = () => ({ name, generation: 0, faults: [], clock: { timeMs: 0 } });
   pending.shift().resolve({ ok: status === 200, status, headers: new Headers(), json });
   await settle();
 }

@@ -81,7 +81,9 @@ final class TimelineMonitor implements StateMonitor {
             masterAddress = nowMasterAddress;
             recorder.record(EventKind.ROLE, lane, masterLane(), nowMaster ? 1 : 0, nowEpoch, 0);
         }
-        if (first || nowEpoch != configEpoch || node.view().currentEpoch() != currentEpoch) {
+        if ((first && node.view().isInCluster())
+                || nowEpoch != configEpoch
+                || node.view().currentEpoch() != currentEpoch) {
             configEpoch = nowEpoch;
             currentEpoch = node.view().currentEpoch();
             recorder.record(EventKind.EPOCH, lane, null, configEpoch, currentEpoch, 0);
@@ -95,7 +97,7 @@ final class TimelineMonitor implements StateMonitor {
             id = node.view().id();
             recorder.setId(lane, id);
         }
-        if (first || !node.view().ownsExactly(slots)) {
+        if (node.view().isInCluster() && (first || !node.view().ownsExactly(slots))) {
             slots = node.view().ownSlots();
             StringJoiner ranges = new StringJoiner(" ");
             for (SlotSpan range : slots.ranges()) {

@@ -73,7 +73,10 @@ final class EventFormatter {
             case PAUSED -> event.text().isEmpty() ? "paused" : event.text();
             case RESUMED -> event.text().isEmpty() ? "resumed" : event.text();
             case RUNNING -> "is running";
-            case ROLE -> event.a() == 1 ? "is a master, epoch " + event.b() : "is a replica of " + other;
+            case ROLE ->
+                event.a() == 1
+                        ? "is a master" + (event.b() == 0 ? "" : ", epoch " + event.b())
+                        : "is a replica of " + other;
             case SLOTS ->
                 event.text().isEmpty() ? "owns no slots" : "owns slots " + event.text() + ", epoch " + event.b();
             case EPOCH -> "configEpoch " + event.a() + ", currentEpoch " + event.b();

@@ -14,6 +14,13 @@ const faultPrefix = f => f.faultId ? f.faultId + '  ' : '';
 const SENTINEL_MARKS = new Map([['+sdown', 'suspected'], ['+odown', 'fail'], ['-sdown', 'recovered'], ['-odown', 'recovered'], ['+try-failover', 'election-asked'], ['+vote-for-leader', 'vote-granted'], ['+elected-leader', 'elected'], ['+switch-master', 'role']]);
 const markOf = e => e.kind !== 'sentinel' ? e.kind : e.event.startsWith('-failover-abort') ? 'election-barred' : SENTINEL_MARKS.get(e.event.split(' ')[0]);
 
+// An operation on a range of keys stands for that many. The console adds the `merged` older ones that it omits.
+function weightOf(e) {
+  const range = e.kind === 'operation' && /^\S+ \S*?(\d+)\.\.(\d+) -> /.exec(e.operation);
+  return (range ? Math.max(1, range[2] - range[1] + 1) : 1) + (e.merged || 0);
+}
+const total = events => events.reduce((sum, e) => sum + weightOf(e), 0);
+
 function readRecording(records) {
   const m = {head: {}, lanes: [], byName: new Map(), faults: [], faultById: new Map(), packets: new Map(), events: []};
   for (const o of records) {
@@ -245,7 +252,7 @@ function words(e) {
   switch (e.kind) {
     case 'started': return 'started on ' + e.address;
     case 'failed': return 'stopped after an error: ' + e.why;
-    case 'role': return e.master ? 'is a master, epoch ' + e.epoch : 'is a replica of ' + (e.other || 'an unknown node');
+    case 'role': return e.master ? 'is a master' + (e.epoch ? ', epoch ' + e.epoch : '') : 'is a replica of ' + (e.other || 'an unknown node');
     case 'slots': return e.slots ? 'owns ' + e.count + ' slots (' + (e.slots.length > 80 ? e.slots.slice(0, 77) + '…' : e.slots) + '), epoch ' + e.epoch : 'owns no slots';
     case 'epoch': return 'configEpoch ' + e.configEpoch + ', currentEpoch ' + e.currentEpoch;
     case 'slots-seen': return 'learns that ' + e.other + ' owns ' + e.count + ' slots, epoch ' + e.epoch;

@@ -97,7 +97,11 @@ function toViolation() {
   const v = model.violations[0]; if (!v) return;
   ui.past = causalPast(model, v); const [a, b] = pastWindow(model, v); setTimes(a, b, .06); pressed();
 }
-function pressed() { $('quiet').hidden = !ui.grouped; $('quiet').setAttribute('aria-pressed', !!ui.quiet); $('idle').setAttribute('aria-pressed', ui.squeeze); $('panel').setAttribute('aria-pressed', !document.body.classList.contains('noside')); $('violation').hidden = !model.violations.length; $('violation').textContent = ui.past ? 'possible causes' : 'violation'; }
+function pressed() {
+  // The compact page has no search field and no other filter buttons.
+  const active = [ui.query, ui.hidden.size && ui.hidden.size + ' hidden', ui.past && 'possible causes'].filter(Boolean);
+  $('clear').hidden = !ui.compact || !active.length; $('clear').textContent = 'filter: ' + active.join(', ') + ' ✕';
+  $('quiet').hidden = !ui.grouped; $('quiet').setAttribute('aria-pressed', !!ui.quiet); $('idle').setAttribute('aria-pressed', ui.squeeze); $('panel').setAttribute('aria-pressed', !document.body.classList.contains('noside')); $('violation').hidden = !model.violations.length; $('violation').textContent = ui.past ? 'possible causes' : 'violation'; }
 function theme(name) { document.documentElement.dataset.theme = name; headers(); overviewImage = null; paint(); }
 
 // ---- overview
@@ -138,8 +142,10 @@ const crowdOf = e => e.kind === 'operation' || e.kind === 'lost-write' && model.
 function crowd(run) {
   const li = document.createElement('li'), a = run[0], z = run[run.length - 1], lanes = [...new Set(run.map(e => e.lane))], who = lanes.length > 3 ? lanes.length + ' lanes' : lanes.join(', ');
   li.style.setProperty('--dot', palette()[DOTS[a.group]] || ''); li.dataset.kind = a.kind; li.dataset.count = run.length; const t = document.createElement('time'), s = document.createElement('small'); t.textContent = clock(a.t);
-  const part = (o, text) => { const k = run.filter(e => e.outcome === o && !e.lost).length; return k ? [k + text] : []; };
-  li.append(t, a.kind === 'drop' ? run.length + ' drops by ' + faultName(a) : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' writes lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
+  const ops = run.filter(e => e.kind === 'operation'), lost = run.length - ops.length, part = (o, text, hasLoss = false) => { const k = total(ops.filter(e => e.outcome === o && !!e.lost === hasLoss)); return k ? [k + text] : []; };
+  const counts = [...ops.length ? [total(ops) + ' operations: ' + [...part(0, ' succeeded'), ...part(0, ' acknowledged', true), ...part(1, ' refused'), ...part(2, ' with unknown outcome')].join(', ')] : [], ...lost ? [lost + (lost === 1 ? ' write lost' : ' writes lost')] : []];
+  // Not every blocked packet is an event, so only the fault has their number.
+  li.append(t, a.kind === 'drop' ? 'drops by ' + faultName(a) + blockedCount(model.faultById.get(a.fault) || {}, ', in all ') : counts.join('; ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
 }
 
 function list() {
@@ -147,7 +153,7 @@ function list() {
   const flush = () => { if (run.length > 3) out.push(crowd(run)); else run.forEach(e => out.push(item(e))); run = []; };
   for (let i = lower(model.events, t0); i < model.events.length; i++) {
     const e = model.events[i]; if (e.t > t1) break; if (!ui.shows(e) || ui.dims(e)) continue;
-    n++; if (out.length > MOST) continue;
+    n += weightOf(e); if (out.length > MOST) continue;
     const key = ui.query ? null : crowdOf(e); if (run.length && (key === null || crowdOf(run[0]) !== key)) flush();
     if (key === null) out.push(item(e)); else run.push(e);
   }
@@ -179,7 +185,8 @@ function listFaults() {
 const stoppedText = f => f.what + (f.links.length ? '\npackets blocked:\n' + [...f.links].sort((a, b) => b.stopped - a.stopped).slice(0, 14).map(l => '  ' + l.from + ' → ' + l.to + ' ' + l.plane + ': ' + l.stopped).join('\n') : '');
 
 function filters() {
-  const nav = $('filters'), counts = new Map(); for (const e of model.events) counts.set(e.group, (counts.get(e.group) || 0) + 1);
+  const nav = $('filters'), counts = new Map(); for (const e of model.events) counts.set(e.group, (counts.get(e.group) || 0) + weightOf(e));
+  if (counts.has('drop')) counts.set('drop', Math.max(counts.get('drop'), model.faults.reduce((sum, f) => sum + (f.stopped || 0), 0)));
   const add = (key, label, n, dot) => { const b = document.createElement('button'); b.dataset.filter = key; b.append(label); if (n !== null) { const i = document.createElement('i'); i.textContent = n; b.append(i); } b.style.setProperty('--dot', `var(--${dot})`); if (dot === 'violet') b.style.setProperty('--dot', palette().violet); if (dot === 'blue') b.style.setProperty('--dot', palette().blue);
     b.setAttribute('aria-pressed', !ui.hidden.has(key)); b.onclick = ev => { if (ev.altKey || ev.shiftKey) { const all = [...nav.querySelectorAll('button')].map(o => o.dataset.filter).filter(k => !PLANES.includes(k)), only = all.every(k => k === key || ui.hidden.has(k)); all.forEach(k => only || k === key ? ui.hidden.delete(k) : ui.hidden.add(k)); } else ui.hidden.has(key) ? ui.hidden.delete(key) : ui.hidden.add(key); filters(); paint(); }; nav.append(b); };
   nav.textContent = '';
@@ -187,7 +194,8 @@ function filters() {
   nav.append(document.createElement('hr')); const label = document.createElement('span'); label.textContent = 'planes'; nav.append(label); const planes = new Set(model.links.map(planeOf)); for (const p of PLANES) if (planes.has(p)) add(p, p, null, 'muted');
 }
 
-function search() { ui.query = $('search').value.trim().toLowerCase(); paint(); }
+function search() { ui.query = $('search').value.trim().toLowerCase(); pressed(); paint(); }
+function clearFilters() { $('search').value = ''; ui.hidden.clear(); ui.past = null; search(); refresh(); }
 function step(dir) {
   const t = ui.warp.from((ui.v0 + ui.v1) / 2), ok = e => ui.shows(e) && !ui.dims(e) && (ui.query ? true : BADGE[e.mark] && BADGE[e.mark][0] >= 5);
   const e = dir > 0 ? model.events.find(e => e.t > t + 1e6 && ok(e)) : [...model.events].reverse().find(e => e.t < t - 1e6 && ok(e));
@@ -203,7 +211,7 @@ function tip(h, x, y) {
   else if (h.faults?.length > 1) { h.faults.slice(0, 12).forEach(f => add(faultName(f) + ': ' + f.label)); if (h.faults.length > 12) add('… and ' + (h.faults.length - 12) + ' more'); }
   else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : faultName(h.fault) + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
   else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
-  else if (h.bar) { add(h.lane.name + ': ' + (h.lane.instance ? (h.bar.life === 'up' ? 'running' : h.bar.life) : (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch)); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
+  else if (h.bar) { add(h.lane.name + ': ' + (h.lane.instance ? (h.bar.life === 'up' ? 'running' : h.bar.life) : (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + (h.bar.epoch ? ', epoch ' + h.bar.epoch : ''))); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
   else add(h.text);
   t.hidden = false; const w = t.offsetWidth, hh = t.offsetHeight; t.style.left = Math.max(4, x + 14 + w > picture.w ? x - w - 12 : x + 14) + 'px'; t.style.top = Math.max(4, y + 14 + hh > picture.h ? y - hh - 10 : y + 14) + 'px';
 }
@@ -237,7 +245,7 @@ function hands() {
     if (e.key === '/') { e.preventDefault(); $('search').focus(); return; }
     const k = keys[e.key] || keys[e.key.toLowerCase()]; if (k) { e.preventDefault(); k(); }
   });
-  $('search').addEventListener('input', search); $('fit').onclick = fit; $('zoomIn').onclick = () => zoom(.5); $('zoomOut').onclick = () => zoom(2); $('idle').onclick = () => squeeze(!ui.squeeze); $('violation').onclick = toViolation;
+  $('search').addEventListener('input', search); $('fit').onclick = fit; $('clear').onclick = clearFilters; $('zoomIn').onclick = () => zoom(.5); $('zoomOut').onclick = () => zoom(2); $('idle').onclick = () => squeeze(!ui.squeeze); $('violation').onclick = toViolation;
   $('panel').onclick = () => { document.body.classList.toggle('noside'); layout(); pressed(); paint(); }; $('theme').onclick = () => theme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'); $('help').onclick = $('more').onclick = legend; $('showReport').onclick = showReport; $('quiet').onclick = () => { quiet(!ui.quiet); layout(); pressed(); paint(); };
   addEventListener('resize', () => { layout(); paint(); });
 }
@@ -264,7 +272,7 @@ function legend() {
 
 function brand() {
   const h = model.head; $('name').textContent = h.name; document.title = h.name + (h.seed ? ' · seed ' + h.seed : '') + ' · timeline';
-  $('facts').textContent = [model.lanes.filter(l => l.type === 'node').length + ' nodes', span(model.end), h.seed ? 'seed ' + h.seed : '', model.events.length + ' events' + (h.forgotten ? ' (' + h.forgotten + ' earlier events dropped)' : ''), 'from ' + new Date(h.startedMs || 0).toISOString().replace('T', ' ').slice(0, 19) + ' UTC'].filter(Boolean).join('  ·  ');
+  $('facts').textContent = [model.lanes.filter(l => l.type === 'node').length + ' nodes', span(model.end), h.seed ? 'seed ' + h.seed : '', total(model.events) + ' events' + (h.forgotten ? ' (' + h.forgotten + ' earlier events dropped)' : ''), 'from ' + new Date(h.startedMs || 0).toISOString().replace('T', ' ').slice(0, 19) + ' UTC'].filter(Boolean).join('  ·  ');
   const failure = model.failure; if (failure) { document.title = $('name').textContent = failure.test; $('assertion').textContent = failure.assertion; $('banner').hidden = false; }
   const v = model.violations[0], box = $('violations'); if (v && !(failure && model.violations.length === 1)) { box.hidden = false; box.textContent = clock(v.t) + '  ' + (v.lane ? v.lane + ': ' : '') + v.violation.slice(0, 400); box.onclick = toViolation; }
 }
@@ -281,7 +289,7 @@ function load(records) {
   refresh();
 }
 /** Shows only the lanes, with less height. The console uses this for its strip. */
-function compact(on) { ui.compact = on; document.body.classList.toggle('compact', on); refresh(); }
+function compact(on) { ui.compact = on; document.body.classList.toggle('compact', on); if (!on) document.body.classList.toggle('noside', innerWidth <= 900); refresh(); }
 function refresh() {
   const focused = document.activeElement.dataset.filter;
   if (!ui.compact) { $('violations').hidden = true; brand(); listLosses(); listFaults(); filters(); }
@@ -296,4 +304,4 @@ if (asked.get('side') === 'no' || innerWidth <= 900) { document.body.classList.a
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);
 paintNow(); list();
-window.timeline = {get model() { return model; }, load, compact, theme, legend, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, hits: () => { paintNow(); return picture.hits; }, search: q => { $('search').value = q; search(); }};
+window.timeline = {get model() { return model; }, load, compact, clearFilters, theme, legend, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, hits: () => { paintNow(); return picture.hits; }, search: q => { $('search').value = q; search(); }};

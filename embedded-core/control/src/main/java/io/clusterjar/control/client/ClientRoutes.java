@@ -224,7 +224,7 @@ public final class ClientRoutes {
             view.placeAlone();
         } else {
             view.placeWith(node);
-            Writers.of(session).writer(view).target(null); // chooses the shard while the node is still in it
+            Writers.of(session).onPlaced(view);
         }
         Action action = session.actions().add(new ClientOperations.Place(view, node));
         return new ClientChanged(describe(session, view), creation, action);
@@ -270,7 +270,7 @@ public final class ClientRoutes {
         ClientView view = view(request);
         Writers writers = Writers.of(session);
         try {
-            writers.start(view, writers.writer(view).target(body.key()), interval);
+            writers.start(view, body.key(), interval);
         } catch (ApiException refused) {
             if (creation.created()) {
                 remove(session, view);

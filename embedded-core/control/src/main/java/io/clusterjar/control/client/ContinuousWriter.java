@@ -16,30 +16,27 @@ final class ContinuousWriter {
     /** The real time between two looks at the clock. It caps the thread at 100 writes per second. */
     private static final Duration POLL = Duration.ofMillis(10);
 
-    /** The timeline shows every change of outcome, and otherwise one write in this much cluster time. */
-    private static final Duration TIMELINE_INTERVAL = Duration.ofSeconds(1);
-
     private final Writer writer;
-    private final WriteTarget target;
+    private final @Nullable String key;
     private final Duration interval;
     private final RedisDeployment deployment;
     private final ClusterClock clock;
     private final Consumer<WriteRun> listener;
     private final Thread thread;
     private final Pacer pacer = new Pacer();
+    private volatile WriteTarget target;
     private Instant due;
-    private Instant shownAt = Instant.EPOCH;
-    private @Nullable WriteRun previous;
 
     ContinuousWriter(
             String name,
             Writer writer,
-            WriteTarget target,
+            @Nullable String key,
             Duration interval,
             RedisDeployment deployment,
             Consumer<WriteRun> listener) {
         this.writer = writer.pacedBy(pacer);
-        this.target = target;
+        this.key = key;
+        target = writer.target(key);
         this.interval = interval;
         this.deployment = deployment;
         this.clock = deployment.clock();
@@ -51,6 +48,11 @@ final class ContinuousWriter {
 
     void start() {
         thread.start();
+    }
+
+    /** Takes the target that {@code shared} has chosen after its view has moved. */
+    void follow(Writer shared) {
+        target = shared.target(key);
     }
 
     Duration interval() {
@@ -91,11 +93,7 @@ final class ContinuousWriter {
         }
         due = now.isBefore(due.plus(interval)) ? due.plus(interval) : now.plus(interval);
         WriteRun write = writer.write(target, 1).runs().getFirst();
-        if (previous == null || !previous.isContinuedBy(write) || !now.isBefore(shownAt.plus(TIMELINE_INTERVAL))) {
-            Writer.showInTimeline(write);
-            shownAt = now;
-        }
-        previous = write;
+        Writer.showInTimeline(write);
         listener.accept(write);
     }
 

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The built-in writers of a session. Thread-safe. */
 public final class Writers implements SessionState {
@@ -136,7 +137,7 @@ public final class Writers implements SessionState {
     }
 
     /** Starts continuous writing, or changes its target and interval. */
-    void start(ClientView view, WriteTarget target, Duration interval) {
+    void start(ClientView view, @Nullable String key, Duration interval) {
         stop(view);
         synchronized (this) {
             requestStop(view.name()); // a concurrent request may have started one since
@@ -145,10 +146,20 @@ public final class Writers implements SessionState {
                         "At most " + MAX_CONTINUOUS + " clients can write continuously; stop one first");
             }
             ContinuousWriter writer = new ContinuousWriter(
-                    view.name(), writer(view), target, interval, session.deployment(), this::recordContinuous);
+                    view.name(), writer(view), key, interval, session.deployment(), this::recordContinuous);
             continuous.put(view.name(), writer);
             writer.start();
             activity.setWriting(view.name(), true);
+        }
+    }
+
+    /** Chooses the shard of a view that has been placed, while its node is still in that shard. */
+    void onPlaced(ClientView view) {
+        Writer writer = writer(view);
+        writer.target(null);
+        ContinuousWriter running = continuous.get(view.name());
+        if (running != null) {
+            running.follow(writer);
         }
     }
 

@@ -159,9 +159,6 @@ public final class Recording implements SessionState {
     synchronized void restart() {
         session.actions().clear();
         afterReset();
-        for (ClientView view : session.clientViews()) {
-            view.placedWith().ifPresent(node -> setup.add(Code.of("$.placeWith($);", view, node)));
-        }
     }
 
     @Override
@@ -172,5 +169,8 @@ public final class Recording implements SessionState {
         shape = null;
         startState = null;
         overflowed = false;
+        for (ClientView view : session.clientViews()) {
+            view.placedWith().ifPresent(node -> setup.add(Code.of("$.placeWith($);", view, node)));
+        }
     }
 }

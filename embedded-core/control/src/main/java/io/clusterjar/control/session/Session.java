@@ -157,10 +157,17 @@ public final class Session implements AutoCloseable {
         return deployment.clientViews();
     }
 
-    /** Resets the deployment between the hooks of every {@link SessionState}, and clears the action log. */
+    /**
+     * Resets the deployment between the hooks of every {@link SessionState}, and clears the action log.
+     * The clients keep their places, like their ports.
+     */
     public void reset() {
         states().forEach(SessionState::beforeReset);
+        Map<ClientView, ServerNode> places = new LinkedHashMap<>();
+        clientViews().forEach(view -> view.placedWith().ifPresent(node -> places.put(view, node)));
         deployment.reset();
+        places.values().retainAll(deployment.servers());
+        places.forEach(ClientView::placeWith);
         actions.clear();
         states().forEach(SessionState::afterReset);
     }

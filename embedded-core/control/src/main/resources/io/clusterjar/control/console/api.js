@@ -32,6 +32,11 @@ export function takeTokenFromUrl() {
   history.replaceState(null, '', location.pathname + location.search + (fragment.size ? `#${fragment}` : ''));
 }
 
+/** Returns the token, which differs for each start of the server unless an option sets it. */
+export function currentToken() {
+  return sessionStorage.getItem(TOKEN_KEY);
+}
+
 /** @param {string} text a token, or text that contains the console's link */
 export function setToken(text) {
   sessionStorage.setItem(TOKEN_KEY, fragmentOf(text).get('token') ?? text);
@@ -64,7 +69,7 @@ export function setDeployment(name) {
  * @throws {ApiError}
  */
 export async function send(method, path, body, options = {}) {
-  const token = sessionStorage.getItem(TOKEN_KEY);
+  const token = currentToken();
   if (!token) throw new ApiError(401, 'no-token-in-url', 'The URL contains no token.');
   if (!/^[!-~]+$/.test(token)) throw new ApiError(401, 'invalid-token', 'The token contains invalid characters.');
   const url = new URL(path, location.origin);

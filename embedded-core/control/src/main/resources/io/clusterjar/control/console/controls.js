@@ -23,16 +23,17 @@ export function actionButton(label, action, attributes = {}) {
 }
 
 /**
- * Ignores the further clicks of a double click if they hit another button than the first. The first click may have
- * moved that button under the pointer, as when it removes a row from a list.
+ * Ignores the further clicks of a double click if they hit another button or label than the first. The first click may
+ * have removed a row from a list, or turned Freeze into Unfreeze.
  */
 export function initDoubleClickGuard() {
   /** @type {Element | null} */
   let first = null;
+  let label = '';
   document.addEventListener('click', event => {
     const button = event.target instanceof Element ? event.target.closest('button') : null;
-    if (event.detail === 1) first = button;
-    if (event.detail <= 1 || !button || button === first) return;
+    if (event.detail === 1) [first, label] = [button, button?.textContent ?? ''];
+    if (event.detail <= 1 || !button || (button === first && button.textContent === label)) return;
     event.preventDefault();
     event.stopPropagation();
   }, { capture: true });

@@ -1,5 +1,5 @@
 // Polls GET /v1/state and passes each response to the panels. Requests never overlap, and a hidden page sends none.
-import { ApiError, deployment, request, setDeployment } from './api.js';
+import { ApiError, currentToken, deployment, request, setDeployment } from './api.js';
 import { linkEffectOf, loadFaultKinds } from './fault-kinds.js';
 import { showNotice } from './notice.js';
 
@@ -23,6 +23,7 @@ let latest = null;
 /** Counts calls of showDeployment, so that a response from before the switch is discarded. */
 let switches = 0;
 let shown = '';
+let replacements = 0;
 let timer = 0;
 let running = Promise.resolve();
 /** @type {Promise<void> | null} */
@@ -33,9 +34,14 @@ export function currentState() {
   return latest;
 }
 
+/** Returns a number that changes whenever the listeners are called with `replaced`. */
+export function currentOwner() {
+  return replacements;
+}
+
 /**
  * Calls the listener after every poll. `replaced` is true for the first state, after a reset, and after a switch to
- * another deployment: the listener must then discard what it has accumulated.
+ * another deployment or server: the listener must then discard what it has accumulated.
  * @param {StateListener} listener
  */
 export function subscribe(listener) {
@@ -125,8 +131,10 @@ async function poll() {
 
 /** @param {State} state */
 function publish(state) {
-  const identity = `${switches}/${state.generation}`;
-  const replaced = identity !== shown;
+  const identity = `${currentToken()}/${switches}/${state.generation}`;
+  // A restarted server may have the same token, but its clock starts again.
+  const replaced = identity !== shown || state.clock.timeMs < (latest?.clock.timeMs ?? 0);
+  if (replaced) replacements++;
   shown = identity;
   for (const fault of state.faults) fault.linkEffect = linkEffectOf(fault.kind);
   latest = state;

@@ -175,6 +175,10 @@ public final class NodeView {
         return cluster == null ? 0 : cluster.state().myself().effectiveEpoch();
     }
 
+    public boolean isInCluster() {
+        return cluster != null;
+    }
+
     /** Returns the current epoch, or 0 in standalone mode. */
     public long currentEpoch() {
         return cluster == null ? 0 : cluster.state().currentEpoch();

@@ -103,5 +103,7 @@ async function startWriter(node) {
   let number = 1;
   while (taken.has(`writer-${number}`)) number++;
   const name = `writer-${number}`;
-  if (await act('PUT', clientPath(name), { placeWith: node })) await setWriting(name, true);
+  if (await act('PUT', clientPath(name), { placeWith: node }) && !await setWriting(name, true)) {
+    await act('DELETE', clientPath(name));
+  }
 }

@@ -1,7 +1,7 @@
 // The command prompt at a node. The history is shared by all nodes; each node keeps its own output.
-import { deployment, request } from '../api.js';
+import { request } from '../api.js';
 import { h } from '../dom.js';
-import { currentState, refresh } from '../store.js';
+import { currentOwner, currentState, refresh } from '../store.js';
 
 const MAX_HISTORY = 100;
 const MAX_OUTPUT_ENTRIES = 50;
@@ -11,7 +11,7 @@ const MAX_REPLY_CHARACTERS = 20_000;
 const history = [];
 /** @type {Map<string, HTMLElement>} */
 const outputs = new Map();
-let outputsOwner = '';
+let outputsOwner = 0;
 let followRedirects = true;
 
 /** @typedef {{text: string, error: boolean, node?: string, redirects?: string[]}} CommandReply */
@@ -63,7 +63,7 @@ function suggestionFor(name) {
 
 /** @param {string} node */
 function outputOf(node) {
-  const owner = `${deployment()}/${currentState()?.name}/${currentState()?.generation}`;
+  const owner = currentOwner();
   if (owner !== outputsOwner) outputs.clear();
   outputsOwner = owner;
   const output = outputs.get(node) ?? h('div', { 'role': 'log', 'aria-label': `Replies of ${node}`, 'tabindex': 0 });

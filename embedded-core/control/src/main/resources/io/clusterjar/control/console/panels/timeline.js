@@ -14,6 +14,7 @@ import { MAX_EVENTS_PER_KIND, readRecords } from './timeline-records.js';
  * @property {(on: boolean) => void} compact
  * @property {(name: string) => void} theme
  * @property {() => void} fit
+ * @property {() => void} clearFilters
  * @property {() => void} legend
  */
 
@@ -48,7 +49,7 @@ export function mountTimeline(panel) {
   const partial = h('span', {
     class: 'timeline-partial', hidden: true,
     title: `Shows all lost writes, and the latest ${formatCount(MAX_EVENTS_PER_KIND)} events of each other kind. `
-      + 'The download has all events.',
+      + 'Older operations are merged, but still counted. The download has all events.',
   }, 'Older events omitted');
   panel.append(
     h('div', { class: 'panel-head' }, h('h2', {}, 'Timeline'), key, status, partial, legend, fit, save, enlarge),
@@ -115,7 +116,10 @@ export function mountTimeline(panel) {
   panel.addEventListener('keydown', shrinkOnEscape);
   window.addEventListener('themechange', applyTheme);
   subscribe((state, replaced) => {
-    if (replaced) feed.restart();
+    if (replaced) {
+      feed.restart();
+      page?.clearFilters();
+    }
     update(state);
   });
 }

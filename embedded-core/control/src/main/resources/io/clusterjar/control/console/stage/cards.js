@@ -14,6 +14,9 @@ import { epochOf, mastersOf, reportersOf, rivalMasters } from '../topology.js';
 /** @typedef {{group: Group, box: Box | undefined}} GroupFrame */
 
 const CLUSTER_DOWN = 'cluster down';
+/** The width of a client's card without its counts, and of one character of those. */
+const CLIENT_NAME_PX = 105;
+const CHAR_PX = 6.5;
 
 /**
  * Returns a function that renders a state into the four layers.
@@ -164,8 +167,11 @@ function clientCard(first) {
     setText(lost, client.lost > 0 ? `${formatCount(client.lost)} lost` : '');
     const summary = `${client.name}, client, ${client.acknowledged} acknowledged, ${client.refused} refused, `
       + `${client.lost} lost`;
-    setAttributes(element,
-      { 'data-writing': client.writing, 'data-cut-off': cutOff, 'aria-label': summary, 'title': summary });
+    const countChars = element.textContent.length - client.name.length;
+    setAttributes(element, {
+      'data-writing': client.writing, 'data-cut-off': cutOff, 'aria-label': summary, 'title': summary,
+      'data-narrow': (box?.width ?? 0) < CLIENT_NAME_PX + countChars * CHAR_PX,
+    });
     place(element, box);
   };
   return { element, update };

@@ -19,7 +19,7 @@
 const MARGIN = 8;
 const CARD = { maxWidth: 184, fullWidth: 150, minWidth: 96, height: 70, twoLineHeight: 32, gap: 10 };
 const GROUP = { padding: 6, title: 28, gap: 8, maxWidth: 268, maxHeight: 400, minHeight: 236 };
-const CLIENT = { width: 184, minWidth: 110, height: 26, gap: 8, band: 42 };
+const CLIENT = { width: 184, minWidth: 150, height: 26, gap: 8, band: 42 };
 const GRID = { padding: 4, title: 20, gap: 6, maxGap: 30 };
 /** The smallest card in a stage of fixed height, and in one that grows with its content. */
 const MIN_CARD = { fixed: { width: 60, height: 19 }, growing: { width: 96, height: 44 } };
@@ -65,7 +65,6 @@ function twoRows(groups, clients, width, height) {
   const cardWidth = Math.min(CARD.maxWidth, Math.floor((width - spacing) / columns));
   const groupHeight = Math.min(GROUP.maxHeight, height - 2 * CLIENT.band);
   if (cardWidth < CARD.minWidth || groupHeight < GROUP.minHeight) return null;
-  if (clients.length * (CLIENT.minWidth + CLIENT.gap) > width - 2 * MARGIN) return null;
 
   const spare = width - spacing - columns * cardWidth;
   const widening = Math.min(GROUP.maxWidth - CARD.maxWidth, spare / groups.length / 2);
@@ -94,8 +93,10 @@ function twoRows(groups, clients, width, height) {
   }
   const isAbove = (/** @type {Client} */ client) =>
     (layout.endpoints.get(client.placedWith ?? '')?.y ?? height) < middle;
-  placeClients(layout, clients.filter(isAbove), top - CLIENT.height - CLIENT.gap);
-  placeClients(layout, clients.filter(client => !isAbove(client)), (height + groupHeight) / 2 + CLIENT.gap);
+  const [above, below] = [clients.filter(isAbove), clients.filter(client => !isAbove(client))];
+  if (Math.max(above.length, below.length) * (CLIENT.minWidth + CLIENT.gap) > width - 2 * MARGIN) return null;
+  placeClients(layout, above, top - CLIENT.height - CLIENT.gap);
+  placeClients(layout, below, (height + groupHeight) / 2 + CLIENT.gap);
   return layout;
 }
 

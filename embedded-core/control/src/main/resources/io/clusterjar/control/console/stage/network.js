@@ -23,7 +23,7 @@ import { crossing, curveAlong, curveBetween, enclosures, separatingLine } from '
  * @property {Line[]} partitions with the smaller side as side A
  * @property {Box[]} islands rectangles around the cut-off nodes, because a separating line does not always exist
  * @property {Set<number>} framed the IDs of the faults that have such rectangles
- * @property {Set<string>} cutOff the endpoints on the smaller side of a partition
+ * @property {Set<string>} cutOff the endpoints on the side of a partition that has fewer nodes
  * @property {(from: string, to: string, plane: Plane) => Wire | null} wireBetween
  */
 
@@ -43,9 +43,10 @@ const MAX_DRAWN_PARTITIONS = 8;
  */
 export function networkOf(state, layout, highlighted) {
   const boxesOf = (/** @type {Set<string>} */ names) => [...names].flatMap(name => layout.endpoints.get(name) ?? []);
+  const nodesIn = (/** @type {Set<string>} */ names) => state.nodes.filter(node => names.has(node.name)).length;
   const faults = networkFaults(state);
   const cuts = faults.filter(fault => fault.cuts).map((fault, i) => {
-    const swap = fault.b.size > 0 && fault.b.size < fault.a.size;
+    const swap = fault.b.size > 0 && nodesIn(fault.b) < nodesIn(fault.a);
     const [smaller, larger] = swap ? [fault.b, fault.a] : [fault.a, fault.b];
     // A line or a frame would mislead if the fault leaves a node connected to both sides, or lets some traffic pass.
     const complete = state.nodes.every(node => fault.a.has(node.name) !== fault.b.has(node.name))

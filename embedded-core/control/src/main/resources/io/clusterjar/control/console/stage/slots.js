@@ -67,7 +67,12 @@ export function createSlotStrip() {
 function problemsOf(state, ranges) {
   const affected = ranges.filter(range => range.owners.length !== 1);
   const listed = affected.toSorted((x, y) => y.owners.length - x.owners.length).slice(0, MAX_LISTED_RANGES)
-    .map(({ label, owners }) => owners.length > 0 ? `${namesOf(owners)} claim ${label}` : `${label} has no master`);
+    .map(({ label, owners }) => {
+      const isNamed = state.kind === 'cluster' || state.masterNames.length > 0;
+      if (owners.length === 0) return isNamed ? `${label} has no master` : 'no master is up';
+      if (state.kind === 'cluster') return `${namesOf(owners)} claim ${label}`;
+      return `${namesOf(owners)} are masters${isNamed ? ` of ${label}` : ''}`;
+    });
   if (affected.length > listed.length) listed.push(plural(affected.length - listed.length, 'more range'));
   const down = state.kind === 'cluster' ? state.nodes.filter(node => node.clusterOk === false).length : 0;
   return down > 0 ? [...listed, `cluster down on ${plural(down, 'node')}`] : listed;
