@@ -87,7 +87,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
 
     /**
      * Sets the server that the nodes and sentinels emulate. The default is the value of the system property
-     * {@value ServerVersion#PROPERTY}, or else {@link ServerVersion#REDIS_7_2}.
+     * {@value ServerVersion#PROPERTY}, or else {@link ServerVersion#REDIS_8_8} with {@link #modules} and
+     * {@link ServerVersion#REDIS_7_2} without them.
      */
     public B version(ServerVersion version) {
         engine = engine.withVersion(Objects.requireNonNull(version, "version"));
@@ -272,6 +273,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * <p>The key may be RSA, EC, Ed25519 or Ed448, in PKCS#8 or OpenSSL's traditional format. For a key that is
      * encrypted with AES-CBC or Triple DES, set {@code tls-key-file-pass} with {@code config(..)}. Convert other
      * ciphers, and scrypt, with {@code openssl pkcs8 -topk8 -v2 aes256}.
+     *
+     * <p>The start fails if real servers would reject a certificate on the links between them, because of its path,
+     * its purpose or its dates.
      *
      * <p>Clients present the certificate in {@code tls-client-cert-file}, or else the server's, unless the nodes would
      * reject it.
@@ -496,7 +500,11 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
 
     /** Returns the engine options, with the build's default version if none was set. */
     final EngineOptions engine() {
-        return engine.version() != null ? engine : engine.withVersion(Versions.configured());
+        ServerVersion version = engine.version() != null ? engine.version() : Versions.configured();
+        if (version == null && settings.selectsModulesForTest() && engine.resolve() == NodeEngine.EMBEDDED) {
+            version = ServerVersion.REDIS_8_8; // no image of Redis 7.2 has these modules
+        }
+        return engine.withVersion(version);
     }
 
     /** Allows nodes in other processes to connect to the cluster bus. */

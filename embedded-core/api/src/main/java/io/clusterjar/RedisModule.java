@@ -8,8 +8,9 @@ package io.clusterjar;
  * EmbeddedRedis redis = EmbeddedRedis.builder().modules(RedisModule.JSON, RedisModule.SEARCH).start();
  * }</pre>
  *
- * <p>A module works with every {@link ServerVersion}, and always replies as that of Redis 8 does. Properties and flags
- * name it in any case, such as {@code json}. Later versions may add constants.
+ * <p>A module works with every {@link ServerVersion}, and always replies as that of Redis 8 does. A test that selects
+ * modules but no version gets {@link ServerVersion#REDIS_8_8}. Properties and flags
+ * name a module in any case, such as {@code json}. Later versions may add constants.
  *
  * <p>The manual lists the limits and the main differences from Redis, and each constant the minor ones. For all
  * modules, {@code COMMAND INFO} can show a name in another letter case.
@@ -54,12 +55,10 @@ public enum RedisModule {
      *   <li>{@code FT.INFO} counts no failure for the {@code HDEL} of a last field, and no document with an invalid
      *       shape. Redis' counters contradict its results.
      *   <li>{@code FT.CONFIG GET *} lists {@code TIMEOUT} once. Redis' duplicate breaks Jedis.
-     *   <li>A field clause can follow several words in a union. Redis reports a syntax error.
      *   <li>Every matching alternative of a union scores. Redis omits some, depending on the preceding documents.
-     *   <li>{@code "red red"} needs both words. {@code WITHSUFFIXTRIE} changes no result. Redis matches one word, and
+     *   <li>{@code "red red"} needs both words. {@code WITHSUFFIXTRIE} hides no match. Redis matches one word, and
      *       hides matches in other fields.
-     *   <li>{@code @n+1} is a sum, and {@code substr(@s, 1, -1)} takes the rest. Redis reports a syntax error, and
-     *       drops the last byte.
+     *   <li>{@code substr(@s, 1, -1)} takes the rest. Redis drops the last byte.
      * </ul>
      *
      * <p>Other differences from Redis:
@@ -73,8 +72,6 @@ public enum RedisModule {
      *   <li>{@code FT.PROFILE} measures only the total time, has its own counters, and always acts as with
      *       {@code LIMITED}.
      *   <li>{@code BM25STD.NORM} divides by the best score of all shards. Redis' manual describes one scale.
-     *   <li>{@code FT.ALIASLIST} exists and accepts an alias. {@code SVS-VAMANA} accepts {@code TRAINING_THRESHOLD} and
-     *       {@code REDUCE} with any compression. Redis 8.8 refuses these.
      *   <li>{@code FT.DEL} deletes the key, even without {@code DD} and even if it is not indexed. It needs write
      *       access to the key.
      *   <li>{@code INFO commandstats} counts a command once, on the node of its client, and its work on each shard as
@@ -88,14 +85,6 @@ public enum RedisModule {
      * <p>{@code FT.HYBRID ... WITHCURSOR} opens one cursor for each ranking, {@code SEARCH} and {@code VSIM}. Redis
      * does not document their rows. Here each has up to {@code WINDOW} rows with that ranking's score, after the steps
      * of the request.
-     *
-     * <p>{@code FT.HYBRID} accepts these requests, although Redis rejects them:
-     *
-     * <ul>
-     *   <li>{@code KNN} without {@code K}, only one of {@code ALPHA} and {@code BETA}, {@code LOAD 0}, and vector
-     *       clauses in {@code SEARCH}
-     *   <li>Steps that read {@code @__score} after a {@code LOAD}, or a ranking's score after {@code LOAD *}
-     * </ul>
      *
      * <p>Exceeding one of these limits is an error:
      *

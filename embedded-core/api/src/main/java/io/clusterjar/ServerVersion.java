@@ -14,7 +14,7 @@ import java.util.Objects;
  *
  * <p>Unless the builder sets a version, the system property {@value #PROPERTY} or the environment variable
  * {@code CLUSTERJAR_VERSION} selects it. For example, {@code mvn test -Dclusterjar.version=valkey-9.1} runs a whole
- * suite on Valkey 9.1. The default is {@link #REDIS_7_2}.
+ * suite on Valkey 9.1. The default is {@link #REDIS_7_2}, or {@link #REDIS_8_8} if the test selects modules.
  *
  * <p>No version includes modules. {@link DeploymentBuilder#modules} adds them to any version.
  *
@@ -99,8 +99,6 @@ import java.util.Objects;
  *       {@code CLUSTER FAILOVER} discards it at once.
  *   <li>{@code CLUSTER SETSLOT} inside {@code MULTI}, and the one that {@code reshard(..)} sends, is replicated but
  *       does not wait for the replicas. (The real Valkey 8.1.1 and 9.1.0 drop the connection at {@code EXEC}.)
- *   <li>{@code repl-diskless-load flushdb} and {@code flush-before-load} behave like {@code disabled}.
- *       {@code ClusterNode.stop()} ignores {@code shutdown-on-sigterm safe}.
  *   <li>The queued commands of a transaction do not count towards {@code client-query-buffer-limit}. The heap limits
  *       bound the queue in real time. In virtual time, an endless queue ends in an {@code OutOfMemoryError}.
  *   <li>If a watched key changes after a transaction has queued a write, {@code EXEC} on a full Valkey node fails with

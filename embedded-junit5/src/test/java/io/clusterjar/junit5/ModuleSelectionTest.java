@@ -97,7 +97,7 @@ class ModuleSelectionTest {
                 .modules(JSON);
 
         assertThat(both.spec())
-                .hasToString("standalone replicas=0 modules=json,search search-timeout=900")
+                .hasToString("standalone replicas=0 version=redis-8.8 modules=json,search search-timeout=900")
                 .isEqualTo(EmbeddedRedis.builder()
                         .modules(JSON, SEARCH)
                         .config("search-timeout", "900")

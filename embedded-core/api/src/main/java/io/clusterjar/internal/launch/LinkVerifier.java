@@ -4,6 +4,7 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ImportedFiles.Origins;
 import io.clusterjar.engine.config.NodeLogin;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.DryRun;
 import io.clusterjar.engine.node.RedisInstance;
 import io.clusterjar.engine.port.net.Address;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkVerifier {
     private static final String HELLO_CHANNEL = "__sentinel__:hello";
+    private static final String PUBLISH_HELLO = "PUBLISH " + HELLO_CHANNEL + " message";
 
     private LinkVerifier() {}
 
@@ -74,7 +76,7 @@ public final class LinkVerifier {
         }
     }
 
-    /** After a failover, the node of each configuration file can be the master of any other. */
+    /** After a failover, the node of each configuration file follows any other that can be promoted. */
     private static void verifyOtherRoles(List<ManagedNode> nodes, boolean hasSentinels) {
         Map<String, ManagedNode> byFiles = new LinkedHashMap<>();
         for (ManagedNode node : nodes) {
@@ -85,7 +87,9 @@ public final class LinkVerifier {
         for (ManagedNode replica : byFiles.values()) {
             for (ManagedNode master : byFiles.values()) {
                 try {
-                    if (replica != master) {
+                    if (replica != master
+                            && (master.redisNode().view().master() == null
+                                    || canBePromoted(master.definition().config()))) {
                         verifyReplica(replica, master, hasSentinels);
                     }
                 } catch (RejectedLinkException e) {
@@ -95,10 +99,16 @@ public final class LinkVerifier {
         }
     }
 
+    /** Returns false for a replica that neither the sentinels nor the cluster ever promote. */
+    public static boolean canBePromoted(ServerConfig config) {
+        return config.flag(ConfigKey.CLUSTER_ENABLED)
+                ? !config.flag(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER)
+                : config.number(ConfigKey.REPLICA_PRIORITY) != 0;
+    }
+
     /**
      * Verifies that an embedded node can replicate from {@code master}. A replica tolerates NOAUTH and NOPERM for its
-     * PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in a cluster, which hides replicas without an
-     * offset from its clients.
+     * PING, and falls back to SYNC if PSYNC fails.
      *
      * @throws RejectedLinkException if the master rejects the handshake
      */
@@ -117,7 +127,7 @@ public final class LinkVerifier {
             error = link.rejection(command);
             error = error != null && error.startsWith("ERR") ? error : null;
         }
-        if (error == null && (isInCluster(replica) || link.rejection("SYNC") != null)) {
+        if (error == null && link.rejection("SYNC") != null) {
             command = "PSYNC";
             error = link.rejection(command, "?", "-1");
         }
@@ -126,11 +136,8 @@ public final class LinkVerifier {
             error = link.rejection(command, "listening-port", "0");
         }
         if (error != null) {
-            RejectedLink rejected =
-                    new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError);
-            throw command.equals("PSYNC") && link.rejection("SYNC") == null
-                    ? rejected.exceptionDespiteSync(error)
-                    : rejected.exception(error, command);
+            throw new RejectedLink(RejectedLink.Kind.REPLICATION, replica, master, "", auth, loginError)
+                    .exception(error, command);
         }
     }
 
@@ -151,16 +158,35 @@ public final class LinkVerifier {
             List<MonitoredInstance> instances = new ArrayList<>(List.of(master));
             instances.addAll(master.replicas());
             instances.addAll(master.sentinels());
+            Map<MonitoredInstance, ManagedNode> servers = new LinkedHashMap<>();
             for (MonitoredInstance instance : instances) {
                 Address address =
                         new Address(instance.address().ip(), instance.address().port());
-                find(nodes, address).ifPresent(server -> verifyMonitoring(sentinel, instance, server));
+                find(nodes, address).ifPresent(server -> servers.put(instance, server));
+            }
+            boolean isAnnounced = master.sentinels().isEmpty();
+            for (Map.Entry<MonitoredInstance, ManagedNode> each : servers.entrySet()) {
+                isAnnounced = isAnnounced || acceptsHello(sentinel, each.getKey(), each.getValue());
+            }
+            for (Map.Entry<MonitoredInstance, ManagedNode> each : servers.entrySet()) {
+                verifyMonitoring(sentinel, each.getKey(), each.getValue(), isAnnounced);
             }
         }
     }
 
+    /** The sentinels find each other through any one node, because a master also replicates their messages. */
+    private static boolean acceptsHello(ManagedNode sentinel, MonitoredInstance instance, ManagedNode server) {
+        if (server.kind() == NodeDefinition.Kind.SENTINEL) {
+            return false;
+        }
+        DryRun link = server.redisNode().inspector().dryRun();
+        link.login(sentinel.sentinel().stateMachine().authCommand(instance));
+        return rejection(link, instance.master(), PUBLISH_HELLO) == null;
+    }
+
     /** A sentinel ignores a failed AUTH, so that error matters only if a command is rejected afterwards. */
-    private static void verifyMonitoring(ManagedNode sentinel, MonitoredInstance instance, ManagedNode server) {
+    private static void verifyMonitoring(
+            ManagedNode sentinel, MonitoredInstance instance, ManagedNode server, boolean isAnnounced) {
         boolean isPeer = server.kind() == NodeDefinition.Kind.SENTINEL;
         DryRun link = isPeer
                 ? server.sentinel().dryRun()
@@ -168,12 +194,15 @@ public final class LinkVerifier {
         MonitoredMaster master = instance.master();
         List<String> auth = sentinel.sentinel().stateMachine().authCommand(instance);
         String loginError = link.login(auth);
+        boolean subscribes = needsSubscription(instance, server);
         List<String> requests = isPeer ? List.of("PING") : List.of("PING", "INFO");
         if (hasFiles(sentinel) || hasFiles(server)) {
-            requests = isPeer ? List.of("SENTINEL is-master-down-by-addr ip port epoch id") : forFailover(link, master);
+            requests = isPeer
+                    ? List.of("SENTINEL is-master-down-by-addr ip port epoch id")
+                    : forFailover(link, master, subscribes, isAnnounced);
         }
         String renamed = origins(server).lines().get("rename-command subscribe");
-        if (renamed != null && !isPeer && !master.sentinels().isEmpty()) {
+        if (renamed != null && !isPeer && subscribes) {
             throw new RejectedLinkException(renamed + ": real sentinels receive no messages under another name,"
                     + " and never find each other. Do not rename or disable SUBSCRIBE");
         }
@@ -189,7 +218,7 @@ public final class LinkVerifier {
             requireUser(
                     server,
                     "the sentinels, which run " + String.join(", ", requests),
-                    user -> forFailover(user, master).stream()
+                    user -> forFailover(user, master, subscribes, isAnnounced).stream()
                             .allMatch(request -> rejection(user, master, request) == null));
         }
     }
@@ -215,11 +244,14 @@ public final class LinkVerifier {
     }
 
     /** Returns the requests with which sentinels monitor a node, find each other and promote a replica. */
-    private static List<String> forFailover(DryRun link, MonitoredMaster master) {
+    private static List<String> forFailover(
+            DryRun link, MonitoredMaster master, boolean subscribes, boolean isAnnounced) {
         List<String> requests = new ArrayList<>(List.of("PING", "INFO"));
-        if (!master.sentinels().isEmpty()) {
+        if (subscribes) {
             requests.add("SUBSCRIBE " + HELLO_CHANNEL);
-            requests.add("PUBLISH " + HELLO_CHANNEL + " message");
+        }
+        if (!isAnnounced) {
+            requests.add(PUBLISH_HELLO);
         }
         if (!master.replicas().isEmpty()) {
             requests.add("SLAVEOF NO ONE");
@@ -228,6 +260,14 @@ public final class LinkVerifier {
             }
         }
         return requests;
+    }
+
+    /** A sentinel does not promote a replica on which it has no subscription. */
+    private static boolean needsSubscription(MonitoredInstance instance, ManagedNode server) {
+        MonitoredMaster master = instance.master();
+        return instance == master
+                ? master.replicas().isEmpty() && !master.sentinels().isEmpty()
+                : canBePromoted(server.definition().config());
     }
 
     private static @Nullable String rejection(DryRun link, MonitoredMaster master, String request) {

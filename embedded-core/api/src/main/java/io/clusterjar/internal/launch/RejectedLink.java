@@ -62,15 +62,6 @@ record RejectedLink(
      * @param request the request, with the original name of its command
      */
     RejectedLinkException exception(String error, String... request) {
-        return explain(error, "Real servers fail in the same way with ", request);
-    }
-
-    /** Returns the exception for a rejected {@code PSYNC} on a master that would accept {@code SYNC}. */
-    RejectedLinkException exceptionDespiteSync(String error) {
-        return explain(error, "Real servers fall back to SYNC, but an embedded cluster does not start with ", "PSYNC");
-    }
-
-    private RejectedLinkException explain(String error, String beforeLines, String... request) {
         boolean isLogin = loginError != null && (error.equals(loginError) || !isAboutName(error));
         String command = isLogin ? "AUTH" : request[0];
         String cause = isLogin ? Objects.requireNonNull(loginError) : error;
@@ -81,7 +72,9 @@ record RejectedLink(
         text.append(withOriginalName(error, isLogin ? "AUTH" : command)).append("\". ");
         List<String> lines = isAboutName(cause) ? renameLines(command) : loginLines();
         if (!lines.isEmpty()) {
-            text.append(beforeLines).append(String.join(" and ", lines)).append(". ");
+            text.append("Real servers fail in the same way with ")
+                    .append(String.join(" and ", lines))
+                    .append(". ");
         }
         String file = origins(from).configFiles();
         text.append(file.isEmpty() ? kind.adviceWithoutFile : advice(file, cause, command, request));

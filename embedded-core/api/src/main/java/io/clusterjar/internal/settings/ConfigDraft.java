@@ -105,6 +105,10 @@ public final class ConfigDraft {
         modules().add(module);
     }
 
+    boolean selectsModules() {
+        return modules != null && modules.selectsAny();
+    }
+
     /** Returns the settings that concern modules. */
     ModuleDraft modules() {
         if (modules == null) {

@@ -42,6 +42,10 @@ final class ModuleDraft {
         }
     }
 
+    boolean selectsAny() {
+        return !modules.isEmpty();
+    }
+
     boolean sets(String parameter) {
         return parameters.containsKey(parameter);
     }

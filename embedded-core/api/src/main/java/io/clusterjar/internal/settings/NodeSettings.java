@@ -5,13 +5,13 @@ import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import io.clusterjar.internal.settings.ConfigImport.TlsMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +56,11 @@ public final class NodeSettings {
 
     public boolean isProduction() {
         return production != null;
+    }
+
+    /** Returns true after {@code modules(..)}, except for an edge machine, whose directory has a version. */
+    public boolean selectsModulesForTest() {
+        return !isProduction() && !hasMachineFiles && parameters.selectsModules();
     }
 
     public ConfigDraft parameters() {
@@ -279,20 +284,7 @@ public final class NodeSettings {
                     || config.imported().password() != null) {
                 return; // with files, the start verifies the links and names the lines
             }
-            if (!config.text(ConfigKey.REQUIREPASS).isEmpty()) {
-                if (!sets(ConfigKey.MASTERAUTH)
-                        && config.text(ConfigKey.MASTERUSER).isEmpty()
-                        && defaultUserRules().isEmpty()) {
-                    config.set(ConfigKey.MASTERAUTH, config.text(ConfigKey.REQUIREPASS));
-                    return;
-                }
-                throw new IllegalArgumentException("requirepass without masterauth: replicas cannot authenticate to "
-                        + "their masters. Set masterauth, or use password(..) or --password");
-            }
-            if (nodes > 1 && !isDefaultUserOpen()) {
-                throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
-                        + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
-            }
+            ReplicaLogin.complete(config, sets(ConfigKey.MASTERAUTH), nodes > 1);
         }
 
         /** Rejects files with the wrong protocol or without a replica to promote, and lists those that no node uses. */
@@ -309,7 +301,9 @@ public final class NodeSettings {
                 return;
             }
             boolean isCluster = config.flag(ConfigKey.CLUSTER_ENABLED);
-            tlsLinks().checkReplicas(isCluster || hasSentinels);
+            tlsLinks()
+                    .checkReplicas(index -> index == 0
+                            || ((isCluster || hasSentinels) && LinkVerifier.canBePromoted(roles.get(index).config)));
             for (Resolved role : roles.subList(0, hasSentinels ? roles.size() : 1)) {
                 protectedMode()
                         .check(
@@ -348,22 +342,6 @@ public final class NodeSettings {
             return login != null
                     ? List.of(login.user(), login.password())
                     : List.of(config.decodedText(ConfigKey.MASTERUSER), config.decodedText(ConfigKey.MASTERAUTH));
-        }
-
-        private boolean isDefaultUserOpen() {
-            List<String> rules = defaultUserRules();
-            return rules.isEmpty() || (rules.contains("on") && rules.contains("nopass"));
-        }
-
-        /** Returns the words of the directive {@code user default}, or an empty list if there is none. */
-        private List<String> defaultUserRules() {
-            for (String user : config.users()) {
-                List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
-                if (rules.get(0).equals("default")) {
-                    return rules;
-                }
-            }
-            return List.of();
         }
 
         /** Returns the configuration of the sentinels, in which {@code own} takes precedence over the files. */

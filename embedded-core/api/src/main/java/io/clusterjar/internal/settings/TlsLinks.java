@@ -6,6 +6,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Rejects files with which one real server would connect to a port of another with the wrong protocol or certificate.
@@ -19,12 +20,12 @@ record TlsLinks(List<ServerFiles> nodes, ConfigDraft options, boolean isRequeste
     /**
      * Checks the links between the nodes. The cluster bus has its own port, and works with either protocol.
      *
-     * @param failsOver false if only the replicas connect, and only to the master
+     * @param canBeMaster selects the files of the nodes that others can follow, by their index
      */
-    void checkReplicas(boolean failsOver) {
+    void checkReplicas(IntPredicate canBeMaster) {
         for (int from = 0; from < nodes.size() && !options.sets(TLS_REPLICATION); from++) {
             for (int to = 0; to < nodes.size(); to++) {
-                if (nodes.size() == 1 || (failsOver ? from != to : to == 0 && from != 0)) {
+                if (nodes.size() == 1 || (from != to && canBeMaster.test(to))) {
                     check(nodes.get(from), nodes.get(to), "config");
                     checkCertificates(nodes.get(from), nodes.get(to), options);
                 }

@@ -302,7 +302,11 @@ class ModuleTypeContractTest {
         }
         assertRefused(
                 sample,
-                () -> EmbeddedRedis.builder().directory(directory).start().close());
+                () -> EmbeddedRedis.builder()
+                        .version(ServerVersion.REDIS_8_8)
+                        .directory(directory)
+                        .start()
+                        .close());
         try (EmbeddedRedis redis = redis(sample).directory(directory).start()) {
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
@@ -325,7 +329,12 @@ class ModuleTypeContractTest {
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
         assertRefused(
-                sample, () -> EmbeddedRedis.builder().storage(storage).start().close());
+                sample,
+                () -> EmbeddedRedis.builder()
+                        .version(ServerVersion.REDIS_8_8)
+                        .storage(storage)
+                        .start()
+                        .close());
         try (EmbeddedRedis redis = redis(sample).storage(storage).start()) {
             assertThat(redis.client().execute("TYPE", KEY))
                     .isEqualTo(
@@ -344,7 +353,12 @@ class ModuleTypeContractTest {
         }
         assertLoads(sample, file, content);
         assertRefused(
-                sample, () -> EmbeddedRedis.builder().initialData(file).start().close());
+                sample,
+                () -> EmbeddedRedis.builder()
+                        .version(ServerVersion.REDIS_8_8)
+                        .initialData(file)
+                        .start()
+                        .close());
     }
 
     @EachTypeOfTier

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -13,8 +15,10 @@ import org.junit.jupiter.api.Test;
 class NewerOptionsTest {
     private static final String VAMANA = "VECTOR SVS-VAMANA 10 TYPE FLOAT16 DIM 1 DISTANCE_METRIC L2";
 
-    private final EmbeddedRedis redis =
-            EmbeddedRedis.builder().modules(RedisModule.SEARCH).startStepped(1);
+    private final EmbeddedRedis redis = EmbeddedRedis.builder()
+            .version(ServerVersion.REDIS_7_2)
+            .modules(RedisModule.SEARCH)
+            .startStepped(1);
 
     NewerOptionsTest() {
         run("FT.CREATE i SCORE_FIELD s SCHEMA t TEXT n NUMERIC SORTABLE v " + VAMANA
@@ -72,12 +76,27 @@ class NewerOptionsTest {
     }
 
     @Test
-    void shouldListTheAliasesOfOneIndex() {
-        run("FT.CREATE other SCHEMA t TEXT");
-        List.of("y i", "x i", "z other").forEach(alias -> run("FT.ALIASADD " + alias));
-
-        assertThat(run("FT.ALIASLIST i")).isEqualTo("[x, y]");
-        assertThatThrownBy(() -> run("FT.ALIASLIST none")).hasMessageContaining("no such index");
+    void shouldRejectWhatRedisRejects() {
+        String field = "FT.CREATE x SCHEMA v VECTOR SVS-VAMANA 8 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 ";
+        run("FT.CREATE trie SCHEMA t TEXT u TEXT WITHSUFFIXTRIE");
+        Map.of(
+                        "FT.AGGREGATE i * APPLY @n+1 AS r",
+                        "Syntax error at offset 2 near '+1'",
+                        "FT.AGGREGATE i * APPLY 10-2 AS r",
+                        "Syntax error at offset 2 near '-2'",
+                        "FT.CREATE x FILTER @n+1>2 SCHEMA n NUMERIC",
+                        "Syntax error at offset 2 near '+1'",
+                        "FT.SEARCH i lamp|desk|@t:rug DIALECT 2",
+                        "Syntax error at offset 10 near t",
+                        "FT.SEARCH trie @t:*set DIALECT 2",
+                        "Contains query on fields without WITHSUFFIXTRIE support",
+                        field + "TRAINING_THRESHOLD 2048",
+                        "TRAINING_THRESHOLD is irrelevant",
+                        field + "REDUCE 1",
+                        "REDUCE is irrelevant")
+                .forEach((request, error) ->
+                        assertThatThrownBy(() -> run(request), request).hasMessageContaining(error));
+        assertThatThrownBy(() -> run("FT.ALIASLIST i")).hasMessageContaining("unknown command");
     }
 
     @Test

@@ -6,9 +6,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hierarchical navigable small world graph (HNSW) of a set. It serves {@code VLINKS} and approximate searches. It
- * is also built while searches are exact, because Redis searches a set from an RDB file only along the links in that
- * file. Searches share {@link Marks}, so they run on the node's thread.
+ * The hierarchical navigable small world graph (HNSW) of a set. It serves {@code VLINKS} and {@code VSIM}.
+ * Searches share {@link Marks}, so they run on the node's thread.
  *
  * <p>Every link has a reverse link. Every change depends only on what an RDB file stores, so replicas build the same
  * graph.

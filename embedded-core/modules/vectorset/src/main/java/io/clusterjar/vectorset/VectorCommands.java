@@ -11,8 +11,8 @@ import java.util.List;
 
 /** Dispatches the vector set commands of one node, and numbers its sets. */
 final class VectorCommands implements ModuleInstance, CommandGroup {
-    /** Makes {@code VSIM} search the graph, as Redis does. Redis has no such parameter. */
-    static final ModuleParameter APPROXIMATE_SEARCH = ModuleParameter.flag("vectorset-approximate-search", false);
+    /** With {@code no}, every {@code VSIM} is exact. Redis has no such parameter. */
+    static final ModuleParameter APPROXIMATE_SEARCH = ModuleParameter.flag("vectorset-approximate-search", true);
 
     private enum Command implements CommandDefinition {
         VADD,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares {@code VSIM} under {@code vectorset-approximate-search} with exact search. */
+/** Compares the default {@code VSIM} with exact search. */
 class ApproximateSearchTest {
     private static final String PARAMETER = "vectorset-approximate-search";
     private static final int DIMENSIONS = 30;
@@ -26,7 +26,6 @@ class ApproximateSearchTest {
     private final EmbeddedRedis redis = EmbeddedRedis.builder()
             .version(ServerVersion.REDIS_8_8)
             .modules(RedisModule.VECTOR_SET)
-            .config(PARAMETER, "yes")
             .seed(1)
             .start();
     private final LocalClient client = redis.node(0).client();
@@ -120,11 +119,10 @@ class ApproximateSearchTest {
     }
 
     @Test
-    void shouldSearchExactlyWhenTheParameterHasItsDefault() {
+    void shouldSearchExactlyWhenTheParameterIsOff() {
         addAll("M 4 EF 20");
-        run("CONFIG SET " + PARAMETER + " " + VectorCommands.APPROXIMATE_SEARCH.defaultValue());
+        run("CONFIG SET " + PARAMETER + " no");
 
-        assertThat(run("CONFIG GET " + PARAMETER)).isEqualTo(List.of(PARAMETER, "no"));
         assertThat(recall("EF 1")).isEqualTo(1);
         assertThat(recall("FILTER .n%100==0 FILTER-EF 1")).isEqualTo(1);
     }

@@ -23,7 +23,6 @@ enum AdminCommand implements CommandDefinition {
     FT_ALIASDEL,
     FT__ALIASDELIFX,
     _FT__ALIASDELIFX,
-    FT_ALIASLIST,
     FT_INFO,
     FT__LIST,
     FT_TAGVALS,

@@ -45,7 +45,6 @@ public final class AdminCommands implements CommandGroup {
             case FT_ALIASUPDATE, _FT_ALIASUPDATE -> aliases.update(call);
             case FT_ALIASDEL -> aliases.delete(call, Strictness.STRICT);
             case FT__ALIASDELIFX, _FT__ALIASDELIFX -> aliases.delete(call, Strictness.LENIENT);
-            case FT_ALIASLIST -> aliases.list(call);
             case FT_INFO -> info.run(call);
             case FT__LIST -> reads.list(call);
             case FT_TAGVALS -> reads.tagValues(call);

@@ -7,9 +7,8 @@ import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
-import java.util.List;
 
-/** {@code FT.ALIASADD}, {@code FT.ALIASUPDATE}, {@code FT.ALIASDEL} and {@code FT.ALIASLIST}. */
+/** {@code FT.ALIASADD}, {@code FT.ALIASUPDATE} and {@code FT.ALIASDEL}. */
 final class Aliases {
     private final Indexes indexes;
 
@@ -56,15 +55,6 @@ final class Aliases {
                     : new CommandError("Alias does not exist");
         }
         return call.reply().ok();
-    }
-
-    CallOutcome list(Call call) {
-        Requests.checkCount(call, 2, 2);
-        List<String> names =
-                indexes.aliasesOf(indexes.requireDefinition(call, call.args().text(1)));
-        call.reply().set(names.size());
-        names.forEach(call.reply()::bulk);
-        return call.reply().done();
     }
 
     private Index target(Call call) {

@@ -39,7 +39,7 @@ final class IndexWrites {
         String name = call.args().text(1);
         dropIfOutdated(call, name);
         if (!indexes.hasIndex(name)) {
-            indexes.create(call, Schema.parse(name, call.args().texts(2)));
+            indexes.create(call, checked(call, Schema.parse(name, call.args().texts(2)), 0));
             Requests.propagateAs(call, "_FT._CREATEIFNX");
         } else if (strictness == Strictness.STRICT) {
             throw new SearchError(ErrorCode.INDEX_EXISTS, "Index already exists");
@@ -81,13 +81,25 @@ final class IndexWrites {
             if (!scans) {
                 indexes.awaitBacklog(call, index); // Otherwise, only the rest of a scan would get the new fields.
             }
-            indexes.extend(index, index.schema().with(fields));
+            indexes.extend(
+                    index,
+                    checked(
+                            call,
+                            index.schema().with(fields),
+                            index.schema().fields().size()));
             Requests.propagateAs(call, "_FT._ALTERIFNX");
             if (scans) {
                 indexes.rescan(index);
             }
         }
         return call.reply().ok();
+    }
+
+    private static Schema checked(Call call, Schema schema, int earlierFields) {
+        if (!call.mustObey()) {
+            schema.checkLastStatement(earlierFields);
+        }
+        return schema;
     }
 
     private static void checkSize(Args args) {

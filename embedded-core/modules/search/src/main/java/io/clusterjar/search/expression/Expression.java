@@ -52,10 +52,19 @@ public final class Expression {
      * @throws CommandError if the text is invalid or exceeds a limit
      */
     public static Expression parse(String source) {
+        return parse(source, false);
+    }
+
+    /** Parses the filter of an index, which stored data can have in the form {@code @n+1}. */
+    public static Expression parseStored(String source) {
+        return parse(source, true);
+    }
+
+    private static Expression parse(String source, boolean isStored) {
         if (source.length() > MAX_LENGTH_BYTES) {
             throw new CommandError("The expression is longer than the limit of " + MAX_LENGTH_BYTES + " bytes");
         }
-        return new Parser(source).parse();
+        return new Parser(source, isStored).parse();
     }
 
     /** Returns the text that was parsed. */

@@ -24,6 +24,7 @@ final class Lexer {
     static final String INFINITY = "inf";
 
     private final String source;
+    private final boolean isStored;
     private int position;
     private Kind kind = Kind.END;
     private @Nullable Operator operator;
@@ -32,8 +33,9 @@ final class Lexer {
     private int offset;
     private String text = "";
 
-    Lexer(String source) {
+    Lexer(String source, boolean isStored) {
         this.source = source;
+        this.isStored = isStored;
         advance();
     }
 
@@ -57,10 +59,12 @@ final class Lexer {
     }
 
     void advance() {
-        boolean afterOperand = switch (kind) {
-            case NUMBER, STRING, PROPERTY, SYMBOL, CLOSE -> true;
-            default -> false;
-        };
+        // Redis reads the sign in @n+1 as part of the number, which is then a syntax error.
+        boolean afterOperand = isStored
+                && switch (kind) {
+                    case NUMBER, STRING, PROPERTY, SYMBOL, CLOSE -> true;
+                    default -> false;
+                };
         operator = null;
         while (position < source.length()) {
             int start = position;

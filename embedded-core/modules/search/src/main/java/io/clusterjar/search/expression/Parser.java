@@ -21,9 +21,9 @@ final class Parser {
     /** The error for the first bare word. A syntax error anywhere takes precedence. */
     private @Nullable String symbolError;
 
-    Parser(String source) {
+    Parser(String source, boolean isStored) {
         this.source = source;
-        this.lexer = new Lexer(source);
+        this.lexer = new Lexer(source, isStored);
     }
 
     Expression parse() {

@@ -1,6 +1,8 @@
 package io.clusterjar.search.hybrid;
 
 import io.clusterjar.search.aggregate.ShardRows;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.result.FieldLoader;
 import io.clusterjar.search.schema.Arguments;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which columns of a row hold the key and the scores. Without LOAD, a row has {@code __key} and {@code
- * __score}. LOAD replaces both, unless a step reads them. A score that YIELD_SCORE_AS names is always there.
+ * __score}. LOAD replaces both, unless a step needs them. A score that YIELD_SCORE_AS names is always there.
  */
 final class Columns {
     static final String SCORE = "__score";
@@ -35,6 +37,7 @@ final class Columns {
     private final Map<String, String> loadedPaths = new LinkedHashMap<>();
     private final Set<String> read = new HashSet<>();
     private boolean hasLoad;
+    private boolean loadsAll;
 
     /** Takes the names of YIELD_SCORE_AS. As in Redis, a later clause takes over a name. */
     Columns(@Nullable String text, @Nullable String vector, @Nullable String fused) {
@@ -52,6 +55,7 @@ final class Columns {
     /** Records the list of a LOAD, which is empty for {@code LOAD *}. */
     void load(List<String> list) {
         hasLoad = true;
+        loadsAll |= list.isEmpty();
         Arguments fields = new Arguments(list);
         while (fields.hasNext()) {
             String path = property(fields.next("LOAD"));
@@ -64,7 +68,18 @@ final class Columns {
         properties.stream()
                 .map(Columns::property)
                 .filter(name -> !loadedPaths.containsKey(name))
-                .forEach(read::add);
+                .forEach(this::readUnloaded);
+    }
+
+    private void readUnloaded(String name) {
+        boolean isOfRanking = scoresByAlias.getOrDefault(name, Score.FUSED) != Score.FUSED;
+        if ((hasLoad && name.equals(SCORE)) || (loadsAll && isOfRanking)) {
+            throw new SearchError(
+                    ErrorCode.PROP_NOT_FOUND,
+                    "Property `" + name + "` not loaded nor in pipeline",
+                    "Property not loaded nor in pipeline: `" + name + "`");
+        }
+        read.add(name);
     }
 
     private static String property(String argument) {

@@ -1,6 +1,8 @@
 package io.clusterjar.search.hybrid;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.schema.Arguments;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,6 +50,8 @@ final class Fusion {
     }
 
     private void parseOptions(Arguments options, String method) {
+        boolean hasAlpha = false;
+        boolean hasBeta = false;
         while (options.hasNext()) {
             if (options.accept("WINDOW")) {
                 window = options.nextLong("WINDOW", 1, MAX_WINDOW);
@@ -55,8 +59,10 @@ final class Fusion {
                 scoreName = options.next(HybridRequest.YIELD);
             } else if (isLinear && options.accept("ALPHA")) {
                 textWeight = finite(options, "ALPHA");
+                hasAlpha = true;
             } else if (isLinear && options.accept("BETA")) {
                 vectorWeight = finite(options, "BETA");
+                hasBeta = true;
             } else if (!isLinear && options.accept("CONSTANT")) {
                 constant = finite(options, "CONSTANT");
                 if (constant < 0) {
@@ -65,6 +71,9 @@ final class Fusion {
             } else {
                 throw HybridRequest.unknown(options, method);
             }
+        }
+        if (hasAlpha != hasBeta) {
+            throw new SearchError(ErrorCode.SYNTAX, "Missing value for " + (hasAlpha ? "BETA" : "ALPHA"));
         }
     }
 

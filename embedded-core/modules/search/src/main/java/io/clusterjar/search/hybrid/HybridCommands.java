@@ -18,6 +18,7 @@ import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.result.Hit;
 import io.clusterjar.search.result.Ranking;
 import io.clusterjar.search.result.SearchCommands;
@@ -102,10 +103,10 @@ public final class HybridCommands implements CommandGroup {
     /** Ranks and loads this node's documents whose keys pass the filter. */
     public ShardRankings shard(Call call, HybridRequest request, Predicate<byte[]> keyFilter) {
         // The filter becomes part of a longer query, so it must be a complete query by itself.
-        Query.parse(
-                indexes.requireForQuery(call, request.indexName),
-                request.vector.filter(),
-                searches.parse(request.filterSearch()).options());
+        Index index = indexes.requireForQuery(call, request.indexName);
+        QueryOptions options = searches.parse(request.filterSearch()).options();
+        requireNoVectors(Query.parse(index, request.vector.filter(), options), "VSIM FILTER");
+        requireNoVectors(Query.parse(index, request.text, options), "SEARCH");
         ShardHits text = searches.shard(call, request.textSearch(), keyFilter);
         ShardHits vector = searches.shard(call, request.vectorSearch(), keyFilter);
         Set<String> keys = new LinkedHashSet<>();
@@ -113,6 +114,12 @@ public final class HybridCommands implements CommandGroup {
         vector.hits().forEach(hit -> keys.add(hit.key()));
         return new ShardRankings(
                 text, vector, aggregations.shardUntilTimeout(call, aggregation(request, keys), _ -> true));
+    }
+
+    private static void requireNoVectors(Query query, String clause) {
+        if (query.hasVectorClause()) {
+            throw new CommandError("Vector expressions are not allowed in FT.HYBRID " + clause);
+        }
     }
 
     /** Replies with the fused rankings of all shards, or with a cursor over each ranking. */

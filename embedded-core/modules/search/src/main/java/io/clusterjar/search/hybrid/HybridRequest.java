@@ -23,6 +23,7 @@ public final class HybridRequest {
     private static final Set<String> SHARED_OPTIONS = Set.of("PARAMS", "TIMEOUT", "DIALECT");
 
     final String indexName;
+    final String text;
     final VectorPart vector;
     final Fusion fusion = new Fusion();
     final Columns columns;
@@ -40,11 +41,12 @@ public final class HybridRequest {
         if (!args.accept("SEARCH")) {
             throw new CommandError("SEARCH argument is required");
         }
-        List<String> text = new ArrayList<>(List.of(args.next("SEARCH"), "WITHSCORES"));
+        text = args.next("SEARCH");
+        List<String> ranking = new ArrayList<>(List.of(text, "WITHSCORES"));
         String textScoreName = null;
         while (!args.accept("VSIM")) {
             if (args.accept("SCORER")) {
-                text.addAll(List.of("SCORER", args.next("SCORER")));
+                ranking.addAll(List.of("SCORER", args.next("SCORER")));
             } else if (args.accept(YIELD)) {
                 textScoreName = args.next(YIELD);
             } else {
@@ -60,7 +62,7 @@ public final class HybridRequest {
             sortOption(args);
         }
         List<String> window = List.of("NOCONTENT", "LIMIT", "0", Long.toString(fusion.window));
-        textSearch = searches.parseWithAnyScorer(command(text, window));
+        textSearch = searches.parseWithAnyScorer(command(ranking, window));
         textSearch.options().ignoreTagScores();
         vectorSearch =
                 searches.parse(command(List.of(vector.query(fusion.window), "SORTBY", VectorPart.DISTANCE), window));
@@ -81,7 +83,7 @@ public final class HybridRequest {
             case "GROUPBY", "SORTBY" -> columns.read(args.nextList(option));
             case "REDUCE" -> columns.read(args.nextList(args.next(option)));
             case "APPLY", "FILTER" -> readExpression(Expression.parse(args.next(option)));
-            case "LOAD" -> columns.load(args.accept("*") ? List.of() : args.nextList(option));
+            case "LOAD" -> columns.load(args.accept("*") ? List.of() : loadedFields(args));
             case "LIMIT" -> {
                 hasLimit = true;
                 args.skip(Math.min(2, args.rest().size()));
@@ -99,6 +101,14 @@ public final class HybridRequest {
         }
         (SHARED_OPTIONS.contains(option) ? shared : steps)
                 .addAll(before.subList(0, before.size() - args.rest().size()));
+    }
+
+    private static List<String> loadedFields(Arguments args) {
+        List<String> fields = args.nextList("LOAD");
+        if (fields.isEmpty()) {
+            throw Arguments.bad("LOAD", Arguments.OUT_OF_BOUNDS);
+        }
+        return fields;
     }
 
     private void readExpression(Expression expression) {

@@ -82,6 +82,7 @@ final class VectorPart {
     }
 
     private void parseKnn(Arguments options) {
+        nearest = 0;
         while (options.hasNext()) {
             if (options.accept("K")) {
                 nearest = options.nextLong("K", 1, Integer.MAX_VALUE);
@@ -92,6 +93,9 @@ final class VectorPart {
             } else if (!parseYield(options)) {
                 throw HybridRequest.unknown(options, "KNN");
             }
+        }
+        if (nearest == 0) {
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Missing required argument K");
         }
     }
 

@@ -264,13 +264,6 @@ public final class Indexes implements KeyspaceListener {
         return definitions.aliases.get(alias);
     }
 
-    /** Returns the aliases of an index in ascending order. */
-    public List<String> aliasesOf(Index index) {
-        return definitions.aliases.keySet().stream()
-                .filter(alias -> index.name().equals(targetOf(alias)))
-                .toList();
-    }
-
     public void setAlias(String alias, Index index) {
         definitions.aliases.put(alias, index.name());
     }

@@ -69,6 +69,10 @@ public final class Query {
         return root.clause instanceof VectorDraft draft && draft.isKnn() ? draft.finish(root) : null;
     }
 
+    public boolean hasVectorClause() {
+        return !vectorClauses.isEmpty();
+    }
+
     /** Returns the names of the distances that the vector clauses yield. */
     public List<String> distanceNames() {
         return Collections.unmodifiableList(distanceNames);

@@ -23,16 +23,18 @@ final class QueryParser {
     private final FieldClauseParser fieldClauses;
     private final VectorParser vectors;
     private int depth;
+    /** The number of field clauses so far. */
+    private int fields;
 
     /** Whether a field prefix is open. From dialect 2, no other field can occur inside it. */
     private boolean isInField;
 
     QueryParser(TokenReader tokens, Schema schema, boolean keepsStopWords) {
         this.tokens = tokens;
-        FieldResolver fields = new FieldResolver(schema, tokens.isDialect1());
+        FieldResolver resolver = new FieldResolver(schema, tokens.isDialect1());
         words = new WordParser(tokens, schema, keepsStopWords);
-        vectors = new VectorParser(tokens, fields);
-        fieldClauses = new FieldClauseParser(tokens, fields, words, vectors);
+        vectors = new VectorParser(tokens, resolver);
+        fieldClauses = new FieldClauseParser(tokens, resolver, words, vectors);
     }
 
     Node parse() {
@@ -74,9 +76,12 @@ final class QueryParser {
     }
 
     private @Nullable Node union() {
-        Node union = tokens.isDialect1() ? operand() : intersection();
-        while (tokens.accept(Kind.OR)) {
-            union = join(Operator.OR, union, tokens.isDialect1() ? operand() : intersection());
+        int fieldsBefore = fields;
+        Node union = tokens.isDialect1() ? operand() : intersection(false);
+        for (int parsed = 1; tokens.accept(Kind.OR); parsed++) {
+            // After two alternatives without a field, Redis' grammar expects more of that kind.
+            boolean isOfText = parsed > 1 && fields == fieldsBefore;
+            union = join(Operator.OR, union, tokens.isDialect1() ? operand() : intersection(isOfText));
         }
         return union;
     }
@@ -91,7 +96,7 @@ final class QueryParser {
     }
 
     /** Parses an intersection of dialect 2. As FT.EXPLAIN shows, adjacent affixes associate to the right. */
-    private @Nullable Node intersection() {
+    private @Nullable Node intersection(boolean startsWithText) {
         List<@Nullable Node> pending = new ArrayList<>();
         boolean wasAffix = false;
         do {
@@ -99,7 +104,10 @@ final class QueryParser {
             if (!(isAffix && wasAffix)) {
                 joinFromRight(pending);
             }
+            boolean wasInField = isInField;
+            isInField |= startsWithText && pending.isEmpty();
             pending.add(operand());
+            isInField = wasInField;
             wasAffix = isAffix;
         } while (atOperand());
         joinFromRight(pending);
@@ -167,6 +175,7 @@ final class QueryParser {
             depth--;
             return inner;
         }
+        fields += tokens.at(Kind.IS_MISSING) || tokens.at(Kind.FIELD) ? 1 : 0;
         if (tokens.at(Kind.IS_MISSING)) {
             return fieldClauses.missing();
         }

@@ -67,8 +67,15 @@ final class TermMatchers {
 
     /** Returns a matcher for each word that fits a pattern. As in Redis, stems count, except in a suffix trie. */
     List<Matcher> words(Pattern pattern, FieldMask fields) {
-        boolean skipsStems =
-                pattern.form() != Pattern.Form.PREFIX && fields.intersects(fieldsWith(FieldOption.WITHSUFFIXTRIE));
+        FieldMask withTrie = fieldsWith(FieldOption.WITHSUFFIXTRIE);
+        boolean isAffix = pattern.form() == Pattern.Form.SUFFIX || pattern.form() == Pattern.Form.INFIX;
+        if (isAffix
+                && !withTrie.isEmpty()
+                && !fields.equals(FieldMask.ALL)
+                && !fields.and(withTrie).equals(fields)) {
+            throw new CommandError("Contains query on fields without WITHSUFFIXTRIE support");
+        }
+        boolean skipsStems = pattern.form() != Pattern.Form.PREFIX && fields.intersects(withTrie);
         return wordMatchers(
                 expand(
                         index.terms(),

@@ -69,6 +69,22 @@ public final class Schema {
         return new Schema(name, List.copyOf(all));
     }
 
+    /**
+     * Refuses the last statement if Redis does. Stored and replicated definitions are not checked, so they always load.
+     *
+     * @param earlierFields the number of fields before that statement
+     */
+    public void checkLastStatement(int earlierFields) {
+        if (statements.size() == 1 && filterText != null) {
+            Expression.parse(filterText);
+        }
+        for (Field field : fields().subList(earlierFields, fields().size())) {
+            if (field.type() == FieldType.VECTOR && !field.vector().conflict().isEmpty()) {
+                throw new SearchError(ErrorCode.PARSE_ARGS, field.vector().conflict());
+            }
+        }
+    }
+
     private Schema(String name, List<List<String>> statements) {
         this.name = name;
         this.statements = statements;
@@ -109,7 +125,7 @@ public final class Schema {
             prefixes = listed.isEmpty() ? List.of("") : listed;
         } else if (in.accept("FILTER")) {
             filterText = in.next("FILTER");
-            filter = Expression.parse(filterText);
+            filter = Expression.parseStored(filterText);
         } else if (in.accept("LANGUAGE")) {
             language = toLanguage(in.next("LANGUAGE"));
         } else if (in.accept("LANGUAGE_FIELD")) {

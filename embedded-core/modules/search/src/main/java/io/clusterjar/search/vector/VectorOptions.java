@@ -6,8 +6,10 @@ import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The options of a vector field. Search is always exact, so the options that tune a graph, a compression or an
@@ -16,6 +18,7 @@ import java.util.Locale;
  * @param m {@code M}, or the {@code GRAPH_MAX_DEGREE} of SVS-VAMANA
  * @param efConstruction {@code EF_CONSTRUCTION}, or the {@code CONSTRUCTION_WINDOW_SIZE} of SVS-VAMANA
  * @param trainingThreshold the {@code TRAINING_THRESHOLD} of SVS-VAMANA
+ * @param conflict the error for an option that the compression does not use, or empty
  * @param argumentCount the number of arguments that were parsed, from the algorithm on
  */
 public record VectorOptions(
@@ -27,6 +30,7 @@ public record VectorOptions(
         long efConstruction,
         String compression,
         long trainingThreshold,
+        String conflict,
         int argumentCount) {
 
     /** The largest {@code DIM}. */
@@ -102,8 +106,10 @@ public record VectorOptions(
         String compression = COMPRESSIONS.getFirst();
         long trainingThreshold = DEFAULT_TRAINING_THRESHOLD;
         long efConstruction = DEFAULT_EF_CONSTRUCTION;
+        Set<String> names = new HashSet<>();
         for (int i = 0; i < pairs.size(); i += 2) {
             String name = pairs.get(i).toUpperCase(Locale.ROOT);
+            names.add(name);
             if (!accepts(algorithm, name)) {
                 throw new SearchError(
                         ErrorCode.PARSE_ARGS, "Bad arguments for algorithm " + algorithm + ": " + pairs.get(i));
@@ -151,7 +157,17 @@ public record VectorOptions(
                 efConstruction,
                 compression,
                 trainingThreshold,
+                conflict(names, compression),
                 pairs.size() + 2);
+    }
+
+    private static String conflict(Set<String> names, String compression) {
+        if (names.contains("TRAINING_THRESHOLD") && compression.equals(COMPRESSIONS.getFirst())) {
+            return "TRAINING_THRESHOLD is irrelevant when compression was not requested";
+        }
+        return names.contains("REDUCE") && !compression.startsWith("LeanVec")
+                ? "REDUCE is irrelevant when compression is not of type LeanVec"
+                : "";
     }
 
     private static boolean accepts(Algorithm algorithm, String name) {

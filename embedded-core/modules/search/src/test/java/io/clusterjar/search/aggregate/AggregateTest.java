@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,10 @@ class AggregateTest {
 
     @BeforeAll
     void start() {
-        redis = EmbeddedRedis.builder().modules(RedisModule.SEARCH).start();
+        redis = EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_7_2)
+                .modules(RedisModule.SEARCH)
+                .start();
         client = redis.client();
     }
 

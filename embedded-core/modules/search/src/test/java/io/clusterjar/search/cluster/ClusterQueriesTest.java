@@ -9,6 +9,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +51,10 @@ class ClusterQueriesTest {
 
     @Test
     void shouldReplyLikeOneServerWhereScoresDoNotMatter() {
-        try (EmbeddedRedis single =
-                        EmbeddedRedis.builder().modules(RedisModule.SEARCH).startStepped(1);
+        try (EmbeddedRedis single = EmbeddedRedis.builder()
+                        .version(ServerVersion.REDIS_7_2)
+                        .modules(RedisModule.SEARCH)
+                        .startStepped(1);
                 LocalClient reference = single.node(0).client()) {
             Shop.fill(reference);
             for (String line : List.of(

@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,7 +24,11 @@ final class Shop {
     private Shop() {}
 
     static EmbeddedClusterBuilder builder() {
-        return EmbeddedCluster.builder().masters(3).replicas(1).modules(RedisModule.SEARCH);
+        return EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .version(ServerVersion.REDIS_7_2)
+                .modules(RedisModule.SEARCH);
     }
 
     /** Starts a filled cluster in virtual time. */

@@ -23,8 +23,8 @@ class ExpressionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-            1+2; 3
-            @n-1; 6.5
+            1 + 2; 3
+            @n- 1; 6.5
             2 - -1; 3
             1 + 2 * 3 ^ 2 % 4 - 1 < 3 && 1; 1
             @a\\.b * .5; 1
@@ -102,9 +102,9 @@ class ExpressionTest {
 
     @Test
     void shouldEvaluateAChainOfTheGreatestLength() {
-        String longest = "10" + "+1".repeat(Expression.MAX_LENGTH_BYTES / 2 - 1);
+        String longest = "10" + "*1".repeat(Expression.MAX_LENGTH_BYTES / 2 - 1);
 
-        assertThat(outcome(longest)).isEqualTo("32777");
+        assertThat(outcome(longest)).isEqualTo("10");
         assertThat(outcome(longest + "1")).isEqualTo("The expression is longer than the limit of 65536 bytes");
     }
 

@@ -105,7 +105,7 @@ class HybridTest {
                     .isEqualTo("[[__key, b, __score, 0.666666666667],"
                             + " [__key, a, __score, 0.5], [__key, c, __score, 0.5]]");
             for (String other : List.of(
-                    "SEARCH *=>[KNN~1~@v~$q] VSIM @v $q KNN 2 K 1 LOAD 3 @__key AS id",
+                    "SEARCH * VSIM @v $q KNN 2 K 1 LOAD 3 @__key AS id",
                     "SEARCH none VSIM @v $q KNN 4 K 3 SHARD_K_RATIO 0.1")) {
                 assertThat(rows(clusterClient, other)).isEqualTo(rows(client, other));
             }
@@ -113,6 +113,21 @@ class HybridTest {
                 assertCursors(node);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+                    SEARCH fox VSIM @v $q KNN 2 EF_RUNTIME 5                    ; argument K
+                    SEARCH fox VSIM @v $q COMBINE LINEAR 2 ALPHA 1              ; BETA
+                    SEARCH fox VSIM @v $q COMBINE LINEAR 2 BETA 1               ; ALPHA
+                    SEARCH fox VSIM @v $q LOAD 0                                ; LOAD
+                    SEARCH @v:[VECTOR_RANGE~1~$q] VSIM @v $q                    ; not allowed in FT.HYBRID SEARCH
+                    SEARCH fox VSIM @v $q FILTER @v:[VECTOR_RANGE~1~$q]         ; not allowed in FT.HYBRID VSIM FILTER
+                    SEARCH fox VSIM @v $q LOAD 1 @g APPLY @__score*2 AS x       ; not loaded
+                    SEARCH fox YIELD_SCORE_AS s VSIM @v $q LOAD * SORTBY 1 @s   ; not loaded
+                    """)
+    void shouldRejectWhatRedisRejects(String request, String error) {
+        assertThatThrownBy(() -> rows(client, request)).hasMessageContaining(error);
     }
 
     @Test
@@ -156,7 +171,7 @@ class HybridTest {
                     LOAD 3 @g AS my__key                     ; [[my__key, x]]
                     LOAD 1 @g APPLY '__key__score' AS x      ; [[g, x, x, __key__score]]
                     LOAD 3 @g @__score @__key                ; [[g, x, __score, 1, __key, a]]
-                    LOAD 1 @g APPLY @__score*2 AS x          ; [[__score, 1, g, x, x, 2]]
+                    LOAD 2 @g @__score APPLY @__score*2 AS x ; [[g, x, __score, 1, x, 2]]
                     SORTBY 1 @__key LOAD 1 @__key            ; [[__key, a]]
                     LOAD *                                   ; [[t, fox, g, x, v, 3]]
                     SORTBY 2 @v ASC                          ; [[__key, c, __score, 0]]

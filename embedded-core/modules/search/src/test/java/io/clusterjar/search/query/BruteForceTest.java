@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,13 @@ class BruteForceTest {
             case 1 -> new Condition(join(parts.subList(0, 2), " ~"), first.test());
             case 2, 3 ->
                 new Condition(
-                        join(parts, "|"),
+                        // Redis rejects a field after two alternatives without one.
+                        join(
+                                parts.stream()
+                                        .sorted(Comparator.comparing(
+                                                part -> !part.query().contains("@")))
+                                        .toList(),
+                                "|"),
                         row -> parts.stream().anyMatch(part -> part.test().test(row)));
             default ->
                 new Condition(

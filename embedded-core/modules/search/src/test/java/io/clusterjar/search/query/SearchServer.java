@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,8 +15,10 @@ import java.util.List;
 
 /** A server with Search, and a client that queries its index {@code i}. */
 final class SearchServer implements AutoCloseable {
-    private final EmbeddedRedis redis =
-            EmbeddedRedis.builder().modules(RedisModule.SEARCH).start();
+    private final EmbeddedRedis redis = EmbeddedRedis.builder()
+            .version(ServerVersion.REDIS_7_2)
+            .modules(RedisModule.SEARCH)
+            .start();
     private final RespClient client;
 
     SearchServer() {

@@ -60,8 +60,7 @@ final class VectorSetSection {
         report.paragraph("""
                 The time of one command with vectors of %d dimensions and default options, as the median of the second
                 half of a run. The servers are standalone processes, and take turns with pipelines of %d commands. Each
-                vector is a random mix of %d directions, plus noise. Graph search needs
-                `vectorset-approximate-search yes`. Exact search is the default of clusterjar, and `TRUTH` in Redis.
+                vector is a random mix of %d directions, plus noise. Exact search is `TRUTH`.
                 Every `VSIM` has `NOTHREAD`. Recall is the share of the exact 10 results that graph search finds.
                 """.formatted(DIMENSIONS, PIPELINE, DIRECTIONS));
         if (!Servers.isInstalled(Servers.REDIS, report)) {
@@ -71,7 +70,7 @@ final class VectorSetSection {
         try (RedisProcesses servers = new RedisProcesses()) {
             int redisPort = servers.start(Servers.REDIS);
             int ownPort = servers.startEmbedded(
-                    "--server-version", "redis-8.8", "--modules", "vectorset", "--vectorset-approximate-search", "yes");
+                    "--server-version", "redis-8.8", "--modules", "vectorset");
             servers.awaitPongs();
             try (Jedis own = RedisProcesses.connect(ownPort);
                     Jedis redis = RedisProcesses.connect(redisPort)) {

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares vector sets with those of Redis 8.8. It takes the request count and seed of {@link DifferentialFuzzTest}. */
 @BesideRedis(value = DifferentialRunner.OPTIONS, servers = RealServer.REDIS_8_8)
@@ -29,7 +31,6 @@ class VectorSetFuzzTest {
     private static final int DIMENSIONS = 24;
     private static final int ELEMENTS = 1_200;
     private static final int QUERIES = 40;
-    private static final String SEARCH_THE_GRAPH = "CONFIG SET vectorset-approximate-search yes";
 
     private final RealRedis redis;
     private final SplittableRandom random = new SplittableRandom(1);
@@ -68,7 +69,6 @@ class VectorSetFuzzTest {
         try (EmbeddedRedis embedded = start(0);
                 PipelinedClient ours = new PipelinedClient(embedded.port());
                 PipelinedClient real = new PipelinedClient(redis.port())) {
-            ours.call(SEARCH_THE_GRAPH);
             change(ours, 0, quantization, clusters);
             transfer(ours, real);
             assertRecall(real, clusters);
@@ -93,7 +93,6 @@ class VectorSetFuzzTest {
         try (EmbeddedRedis embedded = start(0);
                 PipelinedClient ours = new PipelinedClient(embedded.port());
                 PipelinedClient real = new PipelinedClient(redis.port())) {
-            ours.call(SEARCH_THE_GRAPH);
             for (int i = 0; i < ELEMENTS; i++) {
                 ours.call("VADD k " + vector(1) + " e" + i + " NOQUANT M 4 EF 20 SETATTR {\"n\":" + i + "}");
             }
@@ -115,6 +114,31 @@ class VectorSetFuzzTest {
                     assertThat(Bytes.text(ours.call(query))).as(query).isEqualTo(Bytes.text(real.call(query)));
                 }
             }
+        }
+    }
+
+    /** Each builds its own graph. Redis' is random, but its share of complete replies varies by only a few points. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 500, 1000})
+    void shouldCompleteFilteredQueriesAboutAsOftenAsRedis(int tenants) {
+        try (EmbeddedRedis embedded = start(0);
+                PipelinedClient ours = new PipelinedClient(embedded.port());
+                PipelinedClient real = new PipelinedClient(redis.port())) {
+            List<PipelinedClient> both = List.of(ours, real);
+            real.call("DEL k");
+            for (int i = 0; i < 5000; i++) {
+                String request = "VADD k " + vector(1) + " e" + i + " SETATTR {\"t\":" + i % tenants + "}";
+                both.forEach(client -> client.call(request));
+            }
+            int[] complete = new int[2];
+            for (int i = 0; i < 400; i++) {
+                String query = "VSIM k " + vector(1) + " NOTHREAD COUNT 3 FILTER .t==" + i % tenants;
+                for (int side = 0; side < 2; side++) {
+                    complete[side] += Bytes.text(both.get(side).call(query)).startsWith("*3") ? 1 : 0;
+                }
+            }
+
+            assertThat(complete[0]).isCloseTo(complete[1], within(60));
         }
     }
 
