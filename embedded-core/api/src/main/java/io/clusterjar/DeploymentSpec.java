@@ -224,7 +224,10 @@ public final class DeploymentSpec {
                 resolved = resolved.with(copies::resolve);
             }
             resolved = MachineAddresses.applyTo(resolved, sentinels);
-            RedisDeployment deployment = start(
+            if (ring == null && managed == null) { // the links of a managed service have certificates of their own
+                StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);
+            }
+            return start(
                     resolved,
                     formation(),
                     new RealTimeRuntime(
@@ -233,10 +236,6 @@ public final class DeploymentSpec {
                                     launch.eventLoops())
                             .closing(preloader),
                     ring != null ? new Tls(ring) : copies == null ? null : new Tls(config(), copies));
-            if (ring == null) {
-                StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);
-            }
-            return deployment;
         } catch (RuntimeException | Error e) {
             if (ring != null) {
                 ring.delete();

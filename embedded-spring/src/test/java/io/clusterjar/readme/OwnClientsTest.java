@@ -1,6 +1,7 @@
 package io.clusterjar.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterjar.ClusterNode;
@@ -10,6 +11,7 @@ import io.clusterjar.junit5.RedisCluster;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RBucket;
 import org.redisson.api.RedissonClient;
+import redis.clients.jedis.DefaultJedisClientConfig;
 
 /** Checks that the clients of docs/guides/tests/client-configuration.md recover from the loss of a master. */
 @RedisCluster(replicas = 1)
@@ -43,6 +46,21 @@ class OwnClientsTest {
 
     private static String withoutWhitespace(String text) {
         return text.replaceAll("\\s+", "");
+    }
+
+    @Test
+    void shouldEndJedisBlockingPopOnASilentMasterWhenItHasASocketTimeout(@Master(KEY) ClusterNode master) {
+        try (var jedis = redis.clients.jedis.RedisClient.builder()
+                .hostAndPort(master.host(), master.port())
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .blockingSocketTimeoutMillis(300)
+                        .build())
+                .build()) {
+            jedis.ping();
+            master.pause();
+
+            assertThatThrownBy(() -> jedis.blpop(0.1, KEY)).hasRootCauseInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     @Tag("slow")

@@ -171,7 +171,7 @@ final class ConfigImport implements RedisConfParser.Host {
                 overridden.add(directive.overridden(reason));
             } else if (key == ConfigKey.REPLICAOF) {
                 useMaster(directive);
-            } else if (key != null && namesFile(key, directive)) {
+            } else if (key != null && namesFile(key, directive) && !isMissingCaDirectory(key, directive)) {
                 useFile(key, directive);
             } else {
                 parser.read(modules.withoutModuleRules(directive.line()));
@@ -305,6 +305,11 @@ final class ConfigImport implements RedisConfParser.Host {
             default -> false;
         };
         return isExplicit ? EXPLICIT : null;
+    }
+
+    /** OpenSSL reads the directory only when it looks for a CA, so a real server starts without it. */
+    private boolean isMissingCaDirectory(ConfigKey key, Directive directive) {
+        return key == ConfigKey.TLS_CA_CERT_DIR && find(directive) == null;
     }
 
     private static boolean namesFile(ConfigKey key, Directive directive) {

@@ -15,17 +15,6 @@ final class SentinelLineCheck {
     private static final String MONITOR = "monitor";
     private static final String RESOLVE = "resolve-hostnames";
 
-    /** The directives and options that decide whether a sentinel can use the other servers. */
-    private static final Set<String> LOGINS = Set.of(
-            "auth-user",
-            "auth-pass",
-            "sentinel-user",
-            "sentinel-pass",
-            "rename-command",
-            "requirepass",
-            "user",
-            "tls-replication");
-
     private SentinelLineCheck() {}
 
     /**
@@ -57,28 +46,14 @@ final class SentinelLineCheck {
                 Directive directive = own.get(index);
                 return directive.line().error("sentinel " + option(directive) + ": " + reason + remedy(reason));
             });
-            files.forEach(other -> requireSameLogins(file, other));
         }
-    }
-
-    /** All sentinels get the merged files, so the file of one sentinel would hide what that of another lacks. */
-    private static void requireSameLogins(ConfigFile file, ConfigFile other) {
-        if (Collections.disjoint(masters(file), masters(other))) {
-            return;
-        }
-        for (Directive line : file.directives()) {
-            if (LOGINS.contains(line.name().equals("sentinel") ? option(line) : line.name())
-                    && other.directives().stream().noneMatch(each -> isSame(each, line))) {
-                throw new IllegalArgumentException(line.masked() + ": " + other.name() + " monitors the same master"
-                        + " without this line, but all sentinels of a deployment have the same configuration. Make the"
-                        + " files agree, or load one of them");
+        for (ConfigFile file : files) {
+            for (ConfigFile other : files) {
+                if (!Collections.disjoint(masters(file), masters(other))) {
+                    SentinelLogins.requireSame(file, other);
+                }
             }
         }
-    }
-
-    private static boolean isSame(Directive one, Directive other) {
-        return one.name().equals(other.name())
-                && one.line().arguments().equals(other.line().arguments());
     }
 
     private static Set<String> mastersOfOthers(ConfigFile file, List<ConfigFile> files) {

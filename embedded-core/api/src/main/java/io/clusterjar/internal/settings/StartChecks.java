@@ -3,6 +3,7 @@ package io.clusterjar.internal.settings;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ImportedFiles.Origins;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.LazyLogger;
@@ -10,12 +11,12 @@ import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.HostFiles;
 import io.clusterjar.internal.launch.LaunchSpec;
+import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.runtime.os.NameResolver;
-import io.clusterjar.runtime.tls.PeerLink;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -116,47 +117,47 @@ public final class StartChecks {
         }
     }
 
-    /** Logs a warning for each certificate that real servers would reject on the links between them. */
+    /** Rejects a certificate with which real servers could not connect to each other. */
     public static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
-        if (!hasAnyCertificate(launch)) {
+        if (launch.production() || !hasAnyCertificate(launch)) {
             return; // no TLS class is loaded for a deployment without TLS
         }
-        Set<PeerLink> links = new LinkedHashSet<>();
-        for (NodeDefinition from : launch.definitions()) {
-            for (NodeDefinition to : launch.definitions()) {
+        List<NodeDefinition> servers = launch.definitions();
+        boolean hasSentinels = servers.stream().anyMatch(it -> it.kind() == NodeDefinition.Kind.SENTINEL);
+        Set<List<Object>> checked = new HashSet<>();
+        for (NodeDefinition from : servers) {
+            for (NodeDefinition to : servers) {
                 ServerConfig client = from.config();
                 ServerConfig server = to.config();
                 if (from.name().equals(to.name()) || !hasCertificate(client) || !hasCertificate(server)) {
                     continue;
                 }
-                boolean usesBus = isCluster && isYes(client, ConfigKey.TLS_CLUSTER);
+                boolean usesBus = isCluster && usesTls(client, ConfigKey.TLS_CLUSTER);
+                boolean isMaster = to.name().equals(servers.getFirst().name())
+                        || (to.kind() != NodeDefinition.Kind.SENTINEL
+                                && (isCluster || hasSentinels)
+                                && LinkVerifier.canBePromoted(server));
                 boolean connects = from.kind() == NodeDefinition.Kind.SENTINEL
-                        || (hasReplicas && to.kind() != NodeDefinition.Kind.SENTINEL);
-                if (usesBus || (connects && isYes(client, ConfigKey.TLS_REPLICATION))) {
-                    // The cluster bus verifies client certificates regardless of tls-auth-clients.
-                    boolean verifiesClient =
-                            usesBus || !server.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no");
-                    links.add(new PeerLink(Certificates.of(client), Certificates.of(server), verifiesClient));
+                        ? usesTls(servers.getFirst().config(), ConfigKey.TLS_REPLICATION)
+                        : hasReplicas && isMaster && usesTls(client, ConfigKey.TLS_REPLICATION);
+                String authClients = server.text(ConfigKey.TLS_AUTH_CLIENTS);
+                if ((usesBus || connects)
+                        && checked.add(List.of(Certificates.of(client), Certificates.of(server), authClients))) {
+                    TlsHandshake.check(client, server, usesBus);
                 }
             }
         }
-        links.stream()
-                .flatMap(link -> link.problems().stream())
-                .distinct()
-                .forEach(problem -> LazyLogger.of(StartChecks.class)
-                        .log(
-                                Level.WARNING,
-                                launch.name() + ": " + problem + ". Real Redis servers would fail to connect to each"
-                                        + " other (certificate verify failed). Embedded nodes connect because their"
-                                        + " internal links do not use TLS"));
     }
 
     private static boolean hasCertificate(ServerConfig config) {
         return !config.text(ConfigKey.TLS_CERT_FILE).isEmpty();
     }
 
-    private static boolean isYes(ServerConfig config, ConfigKey key) {
-        return config.text(key).equals("yes");
+    /** {@code tls()} enables TLS on all links, but production does so only if its files do. */
+    private static boolean usesTls(ServerConfig config, ConfigKey key) {
+        Origins origins = config.imported().origins();
+        return config.flag(key)
+                && (origins.configFiles().isEmpty() || origins.lines().containsKey(key.configName()));
     }
 
     /** Rejects parameters that engine PROCESS would override. */

@@ -1,6 +1,8 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import io.clusterjar.runtime.tls.UserCertificates;
 import java.io.IOException;
@@ -14,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects files with which one real server would refuse the certificate of another, because of its issuer or its
- * purpose. A certificate that the test cannot read is not checked.
+ * Rejects files with which one real server would refuse the certificate of another, because of its path, its
+ * purpose or its dates. A certificate that the test cannot read is not checked.
  */
 final class TlsHandshake {
     private TlsHandshake() {}
@@ -42,19 +44,56 @@ final class TlsHandshake {
         }
         String reason;
         try {
-            reason = UserCertificates.rejection(
-                    path(owner, line), isServer, path(peer, caFile), path(peer, caDirectory));
+            KeyFiles presented = new KeyFiles(path(owner, line), "", "");
+            reason = withAuthorities(owner, presented).rejectionBy(withAuthorities(peer, presented), isServer);
         } catch (IOException | GeneralSecurityException unreadable) {
             return; // OpenSSL reads more formats. If the deployment needs the file, its start reports the error
         }
         if (reason != null) {
-            throw new IllegalArgumentException(line.masked() + ": a server with "
-                    + authorities.stream().map(Directive::masked).collect(Collectors.joining(" and "))
-                    + " rejects this certificate, because " + reason + ", so Redis cannot connect. "
-                    + (isServer
-                            ? "Correct the certificate or the CAs"
-                            : "Correct the CAs, or name another certificate with tls-client-cert-file"));
+            throw refusal(
+                    line.masked(),
+                    authorities.stream().map(Directive::masked).collect(Collectors.joining(" and ")),
+                    reason,
+                    isServer);
         }
+    }
+
+    private static UserCertificates withAuthorities(ServerFiles files, KeyFiles presented) {
+        return new UserCertificates(
+                presented,
+                presented,
+                path(files, files.last(ConfigKey.TLS_CA_CERT_FILE)),
+                path(files, files.last(ConfigKey.TLS_CA_CERT_DIR)));
+    }
+
+    /** Checks a link between two servers of a deployment, whose options may have replaced the lines of the files. */
+    static void check(ServerConfig from, ServerConfig to, boolean isBus) {
+        verify(Certificates.of(to), Certificates.of(from), true);
+        if (isBus || !to.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no")) {
+            verify(Certificates.of(from), Certificates.of(to), false);
+        }
+    }
+
+    private static void verify(UserCertificates owner, UserCertificates peer, boolean isServer) {
+        String reason;
+        try {
+            reason = owner.rejectionBy(peer, isServer);
+        } catch (IOException | GeneralSecurityException unreadable) {
+            return; // the start of the node reports the error
+        }
+        if (reason != null) {
+            String authorities = "the CAs in " + (peer.caFile() + " " + peer.caDirectory()).strip();
+            throw refusal(owner.presented(isServer), authorities, reason, isServer);
+        }
+    }
+
+    private static IllegalArgumentException refusal(
+            String certificate, String authorities, String reason, boolean isServer) {
+        return new IllegalArgumentException(certificate + ": a server with " + authorities
+                + " rejects this certificate, because " + reason + ", so Redis cannot connect. "
+                + (isServer
+                        ? "Correct the certificate or the CAs"
+                        : "Correct the CAs, or name another certificate with tls-client-cert-file"));
     }
 
     /** Returns the file that a line names, or an empty string if it has no path on the default file system. */

@@ -39,6 +39,19 @@ class LaterReleaseSettingsTest {
         return Files.writeString(directory.resolve(name), text);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "REDIS_8_8, lazyexpire-nested-arbitrary-keys no",
+        "REDIS_8_8, repl-diskless-load flushdb",
+        "VALKEY_9_1, repl-diskless-load flush-before-load",
+        "VALKEY_9_1, shutdown-on-sigterm safe"
+    })
+    void shouldRefuseAValueThatWouldChangeAResult(ServerVersion version, String line) throws IOException {
+        EmbeddedRedisBuilder builder = redis().version(version).configFile(file("redis.conf", line + "\n"));
+
+        assertThatThrownBy(() -> builder.startStepped(1).close()).hasMessageContaining("redis.conf:1");
+    }
+
     @Test
     void shouldListALaterDirectiveAsNotAppliedWhenItHasItsDefault() throws IOException {
         Path file = file("redis.conf", """
@@ -64,7 +77,17 @@ class LaterReleaseSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"json-legacy-rdb-depth-limit, no, Redis 8.12", "forkless-policy, require-fork, Valkey 9.2"})
+    @CsvSource({
+        "json-legacy-rdb-depth-limit, no, Redis 8.12",
+        "forkless-policy, require-fork, Valkey 9.2",
+        "off-cpu-tracking, yes, Redis 8.12",
+        "off-cpu-tracking, no, Redis 8.12",
+        "config-rewrite-source-aware, yes, Redis 8.12",
+        "io-threads-client-types, all, Redis 8.12",
+        "repl-compression-max-latency, 100, Redis 8.10",
+        "repl-compression, 0, Valkey 9.2",
+        "tls-alt-key-file-pass, \"\", Valkey 9.2"
+    })
     void shouldNameTheReleaseOfADirectiveThatIsNotApplied(String name, String value, String release)
             throws IOException {
         Path file = file("redis.conf", name + " " + value + "\n");

@@ -50,7 +50,8 @@ class FailoverFilesLikeRedisTest {
 
     /** The rows that the default CI run gives to real servers. */
     private static final Pattern SAMPLE = Pattern.compile("all logins|no masterauth|no auth-pass|has no channels"
-            + "|only the replica has masterauth|no-failover|CONFIG in both|on the sentinels|on all links|the fewest");
+            + "|only the replica has masterauth|no-failover|CONFIG in both|on the sentinels|on all links|the fewest"
+            + "|no password of its own|nsCertType");
 
     /** The real servers mostly wait. Each row reserves a block of ports. */
     private static final int CONCURRENT_ROWS = 12;
@@ -128,8 +129,9 @@ class FailoverFilesLikeRedisTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (FileSet row : rows) {
             Path own = Files.createTempDirectory(directory, "row");
+            Certificates issued = certificates.with(row, directory);
             Future<Optional<Step>> failedStep = executor.submit(() -> {
-                try (RealFailover failover = new RealFailover(binary, row, certificates, own, patience)) {
+                try (RealFailover failover = new RealFailover(binary, row, issued, own, patience)) {
                     return failover.run();
                 }
             });
@@ -146,7 +148,7 @@ class FailoverFilesLikeRedisTest {
         return rows().stream()
                 .map(row -> dynamicTest(row.name(), () -> {
                     DeploymentBuilder<?> builder = builder(row).version(ServerVersion.valueOf(server.name()));
-                    if (row.failure() == null && row.culprits().isEmpty()) {
+                    if (row.failure() == null) {
                         assertFailsOver(row, builder);
                     } else {
                         assertRefused(row, builder);
@@ -156,11 +158,18 @@ class FailoverFilesLikeRedisTest {
 
     private DeploymentBuilder<?> builder(FileSet row) throws IOException {
         Path own = Files.createTempDirectory(directory, "row");
-        row.writeTo(own, certificates);
+        row.writeTo(own, certificates.with(row, directory));
         DeploymentBuilder<?> builder = row.isCluster()
                 ? EmbeddedCluster.builder().replicas(1)
-                : EmbeddedSentinel.builder().replicas(1).sentinels(FileSet.SENTINELS);
-        Stream.of(row.masterFile(), row.replicaFile(), FileSet.SENTINEL_FILE)
+                : EmbeddedSentinel.builder()
+                        .replicas(row.files().containsKey(FileSet.SECOND_REPLICA_FILE) ? 2 : 1)
+                        .sentinels(FileSet.SENTINELS);
+        Stream.of(
+                        row.masterFile(),
+                        row.replicaFile(),
+                        FileSet.SECOND_REPLICA_FILE,
+                        FileSet.SENTINEL_FILE,
+                        FileSet.OTHER_SENTINELS_FILE)
                 .distinct()
                 .filter(row.files()::containsKey)
                 .forEach(file -> builder.configFile(own.resolve(file)));
@@ -185,14 +194,15 @@ class FailoverFilesLikeRedisTest {
             old.restart();
             await.node(old).isReplicaOf(promoted);
             awaitValue(redis, old, "pen");
+            if (!row.isCluster()) {
+                redis.nodes().forEach(node -> awaitValue(redis, node, "pen"));
+            }
         }
     }
 
-    /** Compares the data, because a replica that falls back to {@code SYNC} has no offset. */
     private static void awaitValue(RedisDeployment redis, ClusterNode replica, String value) {
-        redis.await()
-                .fastForward()
-                .untilAsserted(() -> assertThat(replica.execute("GET", "cart")).isEqualTo(value));
+        redis.await().fastForward().replicated();
+        assertThat(replica.execute("GET", "cart")).isEqualTo(value);
     }
 
     private static void assertRefused(FileSet row, DeploymentBuilder<?> builder) {

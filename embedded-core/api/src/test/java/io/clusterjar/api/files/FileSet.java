@@ -23,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  *   FILE: LINE; LINE        the first lines of that file in each row of the group
  * row TITLE
  *   FILE: LINE; !LINE
- *   works                   or: fails at STEP: EVIDENCE, or for a known difference: works, but is refused
+ *   works                   or: fails at STEP: EVIDENCE
  * </pre>
  *
  * <p>{@code master.conf} and {@code replica.conf} replace the shared {@code redis.conf}. The error of an embedded start
  * must name one of the lines that begin with {@code !}. A lone {@code !} accepts any mention of its file, which lacks a
  * line. The evidence is a regular expression for the logs and the state of the real servers.
+ *
+ * <p>{@code reports.conf} adds a second replica, and {@code other.conf} is the file of all sentinels but the first. The
+ * lines of a file {@code NAME.crt} are a {@link CertificateRecipe}.
  *
  * <p>All passwords begin with {@link #SECRET}. The test's own client logs in as the user {@code admin}, or else with
  * {@code requirepass}.
@@ -44,6 +47,8 @@ record FileSet(
     static final String SECRET = "hush-";
     static final String MASTER_NAME = "shop";
     static final String SENTINEL_FILE = "sentinel.conf";
+    static final String OTHER_SENTINELS_FILE = "other.conf";
+    static final String SECOND_REPLICA_FILE = "reports.conf";
     static final int SENTINELS = 3;
 
     private static final Pattern FILE = Pattern.compile("(\\w+\\.\\w+): (.*)");
@@ -77,8 +82,6 @@ record FileSet(
                 current = new ArrayList<>(shared);
             } else if (line.equals("works")) {
                 rows.add(new FileSet(name, of(name, current, null).files(), List.of(), null));
-            } else if (line.equals("works, but is refused")) {
-                rows.add(of(name, current, null));
             } else if (failure.matches()) {
                 Step step = Step.valueOf(failure.group(1).toUpperCase(Locale.ROOT));
                 rows.add(of(name, current, new Failure(step, Pattern.compile(failure.group(2), Pattern.DOTALL))));

@@ -70,6 +70,10 @@ final class RealFailover implements AutoCloseable {
         if (!promote() || !write(Step.PROMOTION, replica(), "pen")) {
             return Optional.of(Step.PROMOTION);
         }
+        // Later, the second replica could get the write through the old master.
+        if (row.files().containsKey(FileSet.SECOND_REPLICA_FILE) && !read(Step.REJOIN, nodes.get(2), "pen")) {
+            return Optional.of(Step.REJOIN);
+        }
         endFailovers();
         master().start();
         return read(Step.REJOIN, master(), "pen") ? Optional.empty() : Optional.of(Step.REJOIN);
@@ -92,8 +96,13 @@ final class RealFailover implements AutoCloseable {
             add(nodes, row.masterFile()).configure(master(), NODE_TIMEOUTS);
         } else {
             added.add("replicaof " + replica.addressOf(master()));
+            if (row.files().containsKey(FileSet.SECOND_REPLICA_FILE)) {
+                add(nodes, FileSet.SECOND_REPLICA_FILE).configure(master(), NODE_TIMEOUTS);
+            }
             for (int i = 0; i < FileSet.SENTINELS; i++) {
-                add(sentinels, FileSet.SENTINEL_FILE).configure(master(), SENTINEL_TIMEOUTS);
+                boolean isOther = i > 0 && row.files().containsKey(FileSet.OTHER_SENTINELS_FILE);
+                add(sentinels, isOther ? FileSet.OTHER_SENTINELS_FILE : FileSet.SENTINEL_FILE)
+                        .configure(master(), SENTINEL_TIMEOUTS);
             }
         }
         replica.configure(master(), added);
@@ -168,7 +177,9 @@ final class RealFailover implements AutoCloseable {
     private boolean haveDiscoveredEachOther() {
         return row.isCluster()
                 ? nodes.stream().allMatch(node -> node.call("CLUSTER NODES").contains("slave"))
-                : sentinels.stream().allMatch(it -> view(it).contains("num-slaves 1 num-other-sentinels 2"));
+                : sentinels.stream()
+                        .allMatch(
+                                it -> view(it).contains("num-slaves " + (nodes.size() - 1) + " num-other-sentinels 2"));
     }
 
     private boolean isPromoted() {

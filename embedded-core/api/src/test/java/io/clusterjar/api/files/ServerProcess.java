@@ -40,7 +40,7 @@ final class ServerProcess implements AutoCloseable {
         this.tlsPort = value("tls-port").isPresent() ? ports.take(1) : 0;
         this.busPort = lines.contains("cluster-enabled yes") ? ports.take(1) : 0;
         command.addAll(List.of(binary.toString(), file.toString()));
-        if (file.endsWith(FileSet.SENTINEL_FILE)) {
+        if (file.endsWith(FileSet.SENTINEL_FILE) || file.endsWith(FileSet.OTHER_SENTINELS_FILE)) {
             command.add("--sentinel");
         }
         Runtime.getRuntime().addShutdownHook(killAtExit);

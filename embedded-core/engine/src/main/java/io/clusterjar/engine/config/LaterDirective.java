@@ -21,7 +21,14 @@ public record LaterDirective(String name, String value, LaterRelease release) {
     }
 
     boolean isDefault() {
-        return defaultValue().equalsIgnoreCase(value) || (defaultValue().equals("0") && value.matches("(?i)0[kmg]?b?"));
+        return switch (defaultValue()) {
+            case "*" -> true;
+            case "0" -> value.matches("(?i)0[kmg]?b?");
+            // Redis 8.10 and Valkey 9.2 have this name, with a level and with a switch.
+            default ->
+                defaultValue().equalsIgnoreCase(value)
+                        || (name.equalsIgnoreCase("repl-compression") && value.equals("0"));
+        };
     }
 
     private String defaultValue() {

@@ -733,12 +733,12 @@ public final class ServerConfig {
         if (!key.kind().numeric()) {
             boolean anyPath = key == ConfigKey.ACLFILE && lenient; // a redis-server process can use any local path
             String text = anyPath ? value : ConfigValueCodec.normalize(key, value, text(key), parameters.choices(key));
-            requireSupported(key, text.equals(parameters.defaultText(key)));
+            requireSupported(key, text, text.equals(parameters.defaultText(key)));
             texts[key.ordinal()] = text;
             return;
         }
         long number = parameters.parse(key, value);
-        requireSupported(key, number == parameters.defaultNumber(key));
+        requireSupported(key, value, number == parameters.defaultNumber(key));
         if (key == ConfigKey.HZ) {
             number = Math.clamp(number, 1, 500);
         } else if (key == ConfigKey.REPL_BACKLOG_SIZE) {
@@ -786,9 +786,9 @@ public final class ServerConfig {
     }
 
     /** Rejects a non-default value of an unsupported parameter. */
-    private void requireSupported(ConfigKey key, boolean isDefault) {
+    private void requireSupported(ConfigKey key, String value, boolean isDefault) {
         boolean isOfProcess = key == ConfigKey.BIND_SOURCE_ADDR && hasOwnProcess();
-        String reason = isDefault || lenient || isOfProcess ? null : UnsupportedParameters.rejectionReason(key);
+        String reason = isDefault || lenient || isOfProcess ? null : UnsupportedParameters.rejectionReason(key, value);
         if (reason != null) {
             throw new InvalidConfigException(reason);
         }

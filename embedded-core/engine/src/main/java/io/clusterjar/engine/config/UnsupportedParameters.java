@@ -1,6 +1,7 @@
 package io.clusterjar.engine.config;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +121,7 @@ final class UnsupportedParameters {
         ignore(
                 "the target of a slot migration applies changes without a buffer",
                 ConfigKey.CLUSTER_SLOT_MIGRATION_SYNC_BUFFER_DRAIN_TIMEOUT);
-        ignore(
+        reject(
                 "SCAN and RANDOMKEY also delete expired keys in transactions and scripts",
                 ConfigKey.LAZYEXPIRE_NESTED_ARBITRARY_KEYS);
         ignore(
@@ -148,6 +149,17 @@ final class UnsupportedParameters {
     /** Returns the reason why non-default values of {@code key} are rejected, or null. */
     static @Nullable String rejectionReason(ConfigKey key) {
         return REJECTED.get(key);
+    }
+
+    /** Returns the reason why this value, which is not the default, is rejected, or null. */
+    static @Nullable String rejectionReason(ConfigKey key, String value) {
+        String lower = value.toLowerCase(Locale.ROOT);
+        if (key == ConfigKey.SHUTDOWN_ON_SIGTERM && lower.contains("safe")) {
+            return "safe is not supported, because an embedded node always stops";
+        } else if (key == ConfigKey.REPL_DISKLESS_LOAD && lower.startsWith("flush")) {
+            return lower + " is not supported, because a replica keeps its data until it has received the snapshot";
+        }
+        return rejectionReason(key);
     }
 
     /** Returns the reason why {@code key} is accepted but ignored, or null. */

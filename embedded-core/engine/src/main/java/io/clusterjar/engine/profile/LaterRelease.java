@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * <p>A row is a kind, a name and details:
  *
  * <pre>
- * directive NAME [DEFAULT]    a parameter; without a default, it is empty
+ * directive NAME [DEFAULT]    a parameter; without a default, it is empty; with *, no value changes a result
  * command NAME...             commands
  * option COMMAND/NAME...      options of older commands
  * category NAME               an ACL category
@@ -30,6 +30,7 @@ public enum LaterRelease {
             directive hash-rdb-load-min-template-entries 0
             directive hash-rdb-load-max-template-entries 0
             directive hash-rdb-load-template-disassembly-threshold 0
+            directive repl-compression-max-latency *
             directive preload-file
             directive tls-expected-peer-name
             directive search-max-foreground-timeout-limit 60000
@@ -43,6 +44,9 @@ public enum LaterRelease {
     REDIS_8_12(ServerProfile.REDIS_8_8, "8.12", 17, """
             directive bitmap-default-roaring no
             directive stream-stats no
+            directive off-cpu-tracking *
+            directive config-rewrite-source-aware *
+            directive io-threads-client-types *
             directive tls-groups
             directive json-auto-create-deep-paths no
             directive json-legacy-rdb-depth-limit no
@@ -69,6 +73,7 @@ public enum LaterRelease {
             directive priority-subnets
             directive tls-alt-cert-file
             directive tls-alt-key-file
+            directive tls-alt-key-file-pass
             directive role
             command phset phmset phget phmget phgetall phexists phcard phlongest phprefixes phdel phdelprefix phscan
             command increx delex xackdel xdelex hotkeys

@@ -59,7 +59,11 @@ class ParametersPageTest {
                                 "Ignored",
                                 "The value is validated and `CONFIG GET` returns it, but it has no effect.",
                                 ignored)
-                        + byReason("Rejected", "Any value other than the default is an error.", rejected)
+                        + byReason(
+                                "Rejected",
+                                "Any value other than the default is an error. So are `shutdown-on-sigterm safe`,"
+                                        + " and\n`repl-diskless-load flushdb` and `flush-before-load`.",
+                                rejected)
                         + changes(keys));
         GeneratedPage.check(SUPPORTED, supported.toString());
     }

@@ -13,7 +13,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.KeyManager;
@@ -48,53 +48,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         if (chain.size() > 1) {
             return this;
         }
-        List<X509Certificate> all = new ArrayList<>(chain);
-        X509Certificate next = issuer(all.getFirst(), candidates);
-        while (next != null && !all.contains(next)) { // a root is its own issuer
-            all.add(next);
-            next = issuer(next, candidates);
-        }
-        return new Credentials(key, List.copyOf(all));
-    }
-
-    /** Returns true if a certificate of the chain is one of {@code trusted}, or was issued by one. */
-    boolean isTrustedBy(Collection<X509Certificate> trusted) {
-        return isTrusted(chain, trusted);
-    }
-
-    static boolean isTrusted(List<X509Certificate> chain, Collection<X509Certificate> trusted) {
-        return chain.stream().anyMatch(each -> trusted.contains(each) || issuer(each, trusted) != null);
-    }
-
-    /** Returns the certificate followed by its issuers, as far as they are in {@code trusted} or in the chain. */
-    List<X509Certificate> certificationPath(Collection<X509Certificate> trusted) {
-        List<X509Certificate> candidates = new ArrayList<>(trusted);
-        candidates.addAll(chain);
-        List<X509Certificate> path = new ArrayList<>();
-        X509Certificate next = chain.getFirst();
-        while (next != null && !path.contains(next)) {
-            path.add(next);
-            next = issuer(next, candidates);
-        }
-        return path;
-    }
-
-    private static @Nullable X509Certificate issuer(X509Certificate issued, Collection<X509Certificate> candidates) {
-        for (X509Certificate each : candidates) {
-            if (each.getSubjectX500Principal().equals(issued.getIssuerX500Principal()) && hasSigned(each, issued)) {
-                return each;
-            }
-        }
-        return null;
-    }
-
-    private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
-        try {
-            issued.verify(issuer.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false; // a different issuer with the same name
-        }
+        return new Credentials(key, List.copyOf(PeerVerification.path(chain, candidates, Instant.now())));
     }
 
     /** Checks the pair by signing an empty message. For uncommon algorithms, compares only the algorithm names. */

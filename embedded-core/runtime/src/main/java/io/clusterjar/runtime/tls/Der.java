@@ -21,13 +21,13 @@ final class Der {
     static final int OBJECT_ID = 0x06;
     static final int SEQUENCE = 0x30;
     private static final int BOOLEAN = 0x01;
-    private static final int BIT_STRING = 0x03;
+    static final int BIT_STRING = 0x03;
     private static final int UTF8_STRING = 0x0C;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int FIRST_GENERALIZED_YEAR = 2050;
     private static final int SET = 0x31;
-    private static final int CONTEXT = 0x80;
+    static final int CONTEXT = 0x80;
     private static final int CONSTRUCTED = 0x20;
 
     private Der() {}

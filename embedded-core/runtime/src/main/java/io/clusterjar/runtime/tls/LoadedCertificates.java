@@ -62,7 +62,7 @@ public final class LoadedCertificates {
 
     /** Requires a certificate and each of its issuers. A CA may have been renewed with the same name and key. */
     void addOwn(String file, boolean isServer, Credentials own, List<X509Certificate> trusted) {
-        List<X509Certificate> path = own.certificationPath(trusted);
+        List<X509Certificate> path = PeerVerification.path(own.chain(), trusted, Instant.now());
         require(file, isServer, List.of(path.getFirst()));
         if (isServer && path.stream().noneMatch(trusted::contains)) {
             untrustedServerFile = file;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param caDirectory {@code tls-ca-cert-dir}, or empty
  */
 public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, String caDirectory) {
-    static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
-    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-
     /**
      * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, if
      * the nodes would accept it.
@@ -32,13 +30,13 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
             List<X509Certificate> authorities = TlsContexts.trusted(caFile, caDirectory);
             Credentials node = Credentials.read(server).withIssuers(authorities);
             List<X509Certificate> trusted = new ArrayList<>(authorities);
-            boolean isNodeTrusted = node.isTrustedBy(authorities);
+            boolean isNodeTrusted = rejectionBy(this, true) == null;
             if (!isNodeTrusted) { // the configured CAs only sign client certificates
                 trusted.add(node.chain().getLast());
             }
             KeyFiles files = outgoing();
             Credentials presented = Credentials.read(files).withIssuers(authorities);
-            boolean isAccepted = presented.isTrustedBy(authorities) && allows(presented.chain(), CLIENT_AUTH);
+            boolean isAccepted = rejectionBy(this, false) == null;
             return KeyRing.of(
                     trusted,
                     isAccepted ? presented : null,
@@ -53,29 +51,33 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
     }
 
     /**
-     * Returns why a peer with these CAs rejects a certificate, or null if its issuer and its purpose are acceptable.
+     * Returns why a real server with the CAs of {@code peer} rejects this one's certificate today, or null.
      *
-     * @param isServer true if the certificate's owner accepts the connection, false if it connects
+     * @param isServer true if this server accepts the connection, false if it connects
      */
-    public static @Nullable String rejection(String certificate, boolean isServer, String caFile, String caDirectory)
+    public @Nullable String rejectionBy(UserCertificates peer, boolean isServer)
             throws IOException, GeneralSecurityException {
-        List<X509Certificate> chain = Credentials.load(certificate, () -> Pem.certificates(Path.of(certificate)));
-        if (!Credentials.isTrusted(chain, TlsContexts.trusted(caFile, caDirectory))) {
-            return "none of these CAs has issued it";
+        String file = presented(isServer);
+        Instant now = Instant.now();
+        List<X509Certificate> chain = Credentials.load(file, () -> Pem.certificates(Path.of(file)));
+        if (chain.size() == 1) { // OpenSSL adds the issuers from the owner's CAs
+            chain = PeerVerification.path(chain, TlsContexts.trusted(caFile, caDirectory), now);
         }
-        return allows(chain, isServer ? SERVER_AUTH : CLIENT_AUTH)
-                ? null
-                : "its extended key usage lacks " + (isServer ? "serverAuth" : "clientAuth");
+        return PeerVerification.rejection(
+                chain,
+                TlsContexts.trusted(peer.caFile, peer.caDirectory),
+                isServer ? PeerVerification.Purpose.SERVER : PeerVerification.Purpose.CLIENT,
+                now);
+    }
+
+    /** Returns the certificate file that this server presents when it accepts a connection, or when it connects. */
+    public String presented(boolean isServer) {
+        return (isServer ? server : outgoing()).certificate();
     }
 
     /** Returns the files that a node presents when it connects to another node. */
-    KeyFiles outgoing() {
+    private KeyFiles outgoing() {
         return client.certificate().isEmpty() || client.key().isEmpty() ? server : client;
-    }
-
-    private static boolean allows(List<X509Certificate> chain, String usage) throws GeneralSecurityException {
-        List<String> usages = chain.getFirst().getExtendedKeyUsage();
-        return usages == null || usages.contains(usage);
     }
 
     private static @Nullable Path pathIf(boolean isUsable, String file) {

@@ -30,6 +30,7 @@ public enum OptionalProgram {
     MKFS_EXT4("mkfs.ext4"),
     UNSHARE("unshare"),
     NSENTER("nsenter"),
+    OPENSSL("openssl"),
     NODE("node", "node.exe"),
     NPM(File.separatorChar == '\\' ? "npm.cmd" : "npm"),
     BROWSER("chromium", "chromium-browser", "google-chrome", "chrome");

@@ -112,7 +112,7 @@ class ProfilesLikeRedisTest {
         for (String setting : """
                 maxmemory-samples 65
                 maxmemory-policy allkeys-lrm
-                repl-diskless-load flushdb
+                repl-diskless-load swapdb
                 shutdown-on-sigterm failover
                 io-threads 2
                 notify-keyspace-events AocSTIVKEmn
