@@ -89,11 +89,12 @@ final class TlsHandshake {
 
     private static IllegalArgumentException refusal(
             String certificate, String authorities, String reason, boolean isServer) {
-        return new IllegalArgumentException(certificate + ": a server with " + authorities
-                + " rejects this certificate, because " + reason + ", so Redis cannot connect. "
-                + (isServer
-                        ? "Correct the certificate or the CAs"
-                        : "Correct the CAs, or name another certificate with tls-client-cert-file"));
+        return new IllegalArgumentException(
+                certificate + ": a server with " + authorities
+                        + " rejects this certificate, because " + reason + ", so Redis cannot connect. "
+                        + (isServer
+                                ? "Correct the certificate or the CAs"
+                                : "Correct it or the CAs, or name another one with tls-client-cert-file and tls-client-key-file"));
     }
 
     /** Returns the file that a line names, or an empty string if it has no path on the default file system. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  * A certificate of a {@link FileSet}.
  *
  * @param lines {@code by ISSUER} unless it is self-signed, {@code subject NAME} unless that is the file's name,
- *     {@code days N}, {@code with NAME} to append another certificate, and extensions in OpenSSL's syntax
+ *     {@code days N}, {@code digest NAME}, {@code with NAME} to append another certificate, and OpenSSL's extensions
  */
 record CertificateRecipe(String file, List<String> lines) {
     /** Returns the certificate and its key. {@code known} has the files of its issuer. */
@@ -39,6 +39,7 @@ record CertificateRecipe(String file, List<String> lines) {
                 directory,
                 "x509 -req -in request -out certificate -extfile extensions -days "
                         + option("days").orElse("30")
+                        + " -" + option("digest").orElse("sha256")
                         + (issuer.isPresent() ? " -CA issuer -set_serial 7" : " -signkey key"));
         String appended = option("with").map(other -> known.get(other + ".crt")).orElse("");
         return Map.of(

@@ -46,7 +46,10 @@ class ModuleTypeContractTest {
     private static final int MUTATIONS = 500;
 
     private static EmbeddedRedisBuilder redis(TypeSample sample) {
-        return EmbeddedRedis.builder().modules(sample.module()).config("enable-debug-command", "yes");
+        return EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_7_2)
+                .modules(sample.module())
+                .config("enable-debug-command", "yes");
     }
 
     private static EmbeddedCluster cluster(TypeSample sample, ServerVersion version) {
@@ -302,11 +305,7 @@ class ModuleTypeContractTest {
         }
         assertRefused(
                 sample,
-                () -> EmbeddedRedis.builder()
-                        .version(ServerVersion.REDIS_8_8)
-                        .directory(directory)
-                        .start()
-                        .close());
+                () -> EmbeddedRedis.builder().directory(directory).start().close());
         try (EmbeddedRedis redis = redis(sample).directory(directory).start()) {
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
@@ -329,12 +328,7 @@ class ModuleTypeContractTest {
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
         assertRefused(
-                sample,
-                () -> EmbeddedRedis.builder()
-                        .version(ServerVersion.REDIS_8_8)
-                        .storage(storage)
-                        .start()
-                        .close());
+                sample, () -> EmbeddedRedis.builder().storage(storage).start().close());
         try (EmbeddedRedis redis = redis(sample).storage(storage).start()) {
             assertThat(redis.client().execute("TYPE", KEY))
                     .isEqualTo(
@@ -353,12 +347,7 @@ class ModuleTypeContractTest {
         }
         assertLoads(sample, file, content);
         assertRefused(
-                sample,
-                () -> EmbeddedRedis.builder()
-                        .version(ServerVersion.REDIS_8_8)
-                        .initialData(file)
-                        .start()
-                        .close());
+                sample, () -> EmbeddedRedis.builder().initialData(file).start().close());
     }
 
     @EachTypeOfTier

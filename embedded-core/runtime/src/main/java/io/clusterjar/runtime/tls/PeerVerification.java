@@ -134,6 +134,8 @@ final class PeerVerification {
         if (!isValid(certificate, now)) {
             return "is valid only from " + certificate.getNotBefore().toInstant() + " to "
                     + certificate.getNotAfter().toInstant();
+        } else if (certificate.getSigAlgName().matches("(SHA1|MD\\d)with.*") && !isSelfSigned(certificate)) {
+            return "is signed with " + certificate.getSigAlgName() + ", which is too weak";
         } else if (usages != null && !usages.contains(purpose.usageId)) {
             return "lacks the extended key usage " + purpose.usage;
         } else if (!isLeaf) {

@@ -11,6 +11,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.LocalClient;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.StartFailedException;
 import java.time.Duration;
 import java.util.List;
@@ -152,16 +153,19 @@ class LinkAuthenticationTest {
     }
 
     @Test
-    void shouldAcceptSyncWithoutPsyncOnlyWhenStandalone() {
+    void shouldReplicateWithSyncWhenPsyncIsDenied() {
         Map<String, String> syncOnly =
                 Map.of("user", "copier on >one +ping +sync +replconf", "masteruser", "copier", "masterauth", "one");
-        try (EmbeddedRedis redis =
-                EmbeddedRedis.builder().replicas(1).config(syncOnly).startStepped(1)) {
-            assertThat(redis.node(1).isLinkedTo(redis.initialMaster())).isTrue();
+        for (DeploymentBuilder<?> builder : List.of(
+                EmbeddedRedis.builder().replicas(1),
+                EmbeddedCluster.builder().masters(1).replicas(1))) {
+            try (RedisDeployment redis = builder.config(syncOnly).startStepped(1)) {
+                redis.node(0).execute("SET", "cart", "book");
+                redis.await().replicated();
+
+                assertThat(redis.node(1).execute("GET", "cart")).isEqualTo("book");
+            }
         }
-        assertThatThrownBy(() ->
-                        EmbeddedCluster.builder().replicas(1).config(syncOnly).startStepped(1))
-                .hasMessageContainingAll("NOPERM", "'psync'");
     }
 
     @Test

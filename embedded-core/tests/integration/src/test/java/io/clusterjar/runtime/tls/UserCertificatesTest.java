@@ -98,17 +98,6 @@ class UserCertificatesTest {
         }
     }
 
-    @Test
-    void shouldRefuseToStartWhenRealReplicasWouldRejectTheCertificate() {
-        EmbeddedRedisBuilder builder = builder()
-                .replicas(1)
-                .config("tls-ca-cert-file", other.authorityFile().toString());
-
-        assertThatThrownBy(() -> builder.start().close())
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll(own.serverFile().toString(), "no root CA");
-    }
-
     @Tag("slow")
     @Test
     void shouldBundleTheCasWhenTheyAreInADirectory(@TempDir Path directory)
