@@ -76,7 +76,7 @@ class MissingIndexTest {
             redis.node(0).execute(CREATE);
             redis.reset();
 
-            assertThatThrownBy(() -> redis.node(0).execute(SEARCH_ALL)).hasMessageContaining("No such index");
+            assertThatThrownBy(() -> redis.node(0).execute(SEARCH_ALL)).hasMessageContaining("Index not found");
             assertThat(redis.describe()).contains("No master has the index products", "BetweenTests.EMPTY");
 
             redis.node(0).execute(CREATE);
@@ -103,7 +103,7 @@ class MissingIndexTest {
             ClusterNode added = cluster.addMaster();
             cluster.rebalance();
 
-            assertThatThrownBy(() -> node.execute(SEARCH_ALL)).hasMessageContaining("No such index products");
+            assertThatThrownBy(() -> node.execute(SEARCH_ALL)).hasMessageContaining("Index not found: products");
             assertThat(cluster.describe())
                     .contains("products is missing on " + added.name() + ". ", "Repeat FT.CREATE");
 
@@ -140,7 +140,10 @@ class MissingIndexTest {
             redis.node(0).execute(CREATE);
         }
 
-        assertThatThrownBy(EmbeddedRedis.builder().directory(directory).config("appendonly", "yes")::start)
+        assertThatThrownBy(EmbeddedRedis.builder()
+                        .version(ServerVersion.REDIS_8_8)
+                        .directory(directory)
+                        .config("appendonly", "yes")::start)
                 .hasMessageContainingAll("an index definition", "Set modules(RedisModule.SEARCH)");
     }
 

@@ -69,8 +69,7 @@ final class VectorSetSection {
         rows.add(List.of("Vectors", "Figure", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
         try (RedisProcesses servers = new RedisProcesses()) {
             int redisPort = servers.start(Servers.REDIS);
-            int ownPort = servers.startEmbedded(
-                    "--server-version", "redis-8.8", "--modules", "vectorset");
+            int ownPort = servers.startEmbedded("--server-version", "redis-8.8", "--modules", "vectorset");
             servers.awaitPongs();
             try (Jedis own = RedisProcesses.connect(ownPort);
                     Jedis redis = RedisProcesses.connect(redisPort)) {
