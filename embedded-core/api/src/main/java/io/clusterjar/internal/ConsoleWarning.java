@@ -27,9 +27,4 @@ public final class ConsoleWarning {
             PROCESS_ERROR.println(line);
         }
     }
-
-    /** Returns the monotonic time by which lines are paced. No result of a test may depend on it. */
-    public static long realTimeNs() {
-        return System.nanoTime();
-    }
 }

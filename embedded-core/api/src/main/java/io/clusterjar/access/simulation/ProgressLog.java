@@ -2,6 +2,7 @@ package io.clusterjar.access.simulation;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.ConsoleWarning;
+import io.clusterjar.runtime.Stopwatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,7 +23,7 @@ public final class ProgressLog {
     private long firstEndNs;
 
     public ProgressLog(String name) {
-        this(name, ConsoleWarning::realTimeNs, ConsoleWarning::printLine);
+        this(name, new Stopwatch()::elapsedNs, ConsoleWarning::printLine);
     }
 
     ProgressLog(String name, LongSupplier clockNs, Consumer<String> out) {
