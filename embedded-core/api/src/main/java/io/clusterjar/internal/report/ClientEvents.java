@@ -24,7 +24,7 @@ public final class ClientEvents {
         ClientLanes lanes = new ClientLanes(recording);
         for (ClientRequest request : findings.requests()) {
             boolean isError = !request.error().isEmpty();
-            if (!isError && request.replied() && request.text().startsWith("AUTH")) {
+            if (!isError && request.replied() && request.command().equals("AUTH")) {
                 continue; // It precedes the client's name, so it would appear in another lane.
             }
             lanes.addRequest(
