@@ -9,8 +9,8 @@ package io.clusterjar;
  * }</pre>
  *
  * <p>A module works with every {@link ServerVersion}, and always replies as that of Redis 8 does. A test that selects
- * modules but no version gets {@link ServerVersion#REDIS_8_8}. Properties and flags
- * name a module in any case, such as {@code json}. Later versions may add constants.
+ * modules but no version gets {@link ServerVersion#REDIS_8_8}. Properties and flags name a module in any case, such as
+ * {@code json}. Later versions may add constants.
  *
  * <p>The manual lists the limits and the main differences from Redis, and each constant the minor ones. For all
  * modules, {@code COMMAND INFO} can show a name in another letter case.

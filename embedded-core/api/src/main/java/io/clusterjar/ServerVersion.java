@@ -126,7 +126,7 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public enum ServerVersion {
-    /** Redis 7.2, the default. */
+    /** Redis 7.2, the default unless a test selects modules. */
     REDIS_7_2("redis-7.2"),
     /**
      * Redis 7.4, which adds hash-field expiry. Field TTLs follow the cluster clock.

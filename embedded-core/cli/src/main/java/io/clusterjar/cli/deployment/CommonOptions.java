@@ -57,7 +57,8 @@ public abstract class CommonOptions {
             names = "--server-version",
             paramLabel = "V",
             order = 20,
-            description = "Emulate redis-7.2 (default), redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1.")
+            description = "Emulate redis-7.2, redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1 (default: redis-7.2, or"
+                    + " redis-8.8 with --modules).")
     private @Nullable String version;
 
     @Option(
