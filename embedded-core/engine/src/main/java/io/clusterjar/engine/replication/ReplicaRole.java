@@ -553,7 +553,8 @@ final class ReplicaRole implements MasterLink.Owner {
         dataset.notifyReceived();
         streamDb = SnapshotLoading.streamDatabase(dataset, replication, loaded);
         fullSyncs++;
-        canPartialResync = true; // after SYNC with a random ID, which no master knows
+        // After SYNC, the replication ID is random. A later PSYNC with that ID gets a full resync.
+        canPartialResync = true;
         linkLog.loaded();
         whenLoaded.onLoaded(true);
     }

@@ -183,7 +183,7 @@ final class PeerVerification {
     }
 
     /** Checks path lengths, name constraints and critical extensions. The JDK ignores those of a trust anchor. */
-    @SuppressWarnings("JavaUtilDate")
+    @SuppressWarnings("JavaUtilDate") // PKIXParameters takes only a Date.
     private static @Nullable String constraintViolation(List<X509Certificate> path, Instant now)
             throws GeneralSecurityException {
         X509Certificate root = path.getLast();
