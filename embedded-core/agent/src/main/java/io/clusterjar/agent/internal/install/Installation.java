@@ -2,11 +2,13 @@ package io.clusterjar.agent.internal.install;
 
 import io.clusterjar.agent.internal.boot.Agent;
 import io.clusterjar.agent.internal.boot.SetupCheck;
+import io.clusterjar.agent.internal.cache.CacheDirectory;
 import io.clusterjar.agent.internal.loader.GeneratedClasses;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.clusterjar.agent.internal.statics.GeneratedAccess;
 import io.clusterjar.agent.internal.thread.SelfTest;
+import io.clusterjar.internal.launch.StartupClasses;
 import java.lang.instrument.Instrumentation;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +22,11 @@ public final class Installation {
     private static @Nullable JdkPatcher patcher;
     private static @Nullable Throwable failure;
 
+    /** Loaded with the first simulated application. */
+    private static final class Cache {
+        static final CacheDirectory DIRECTORY = CacheDirectory.ofBuild();
+    }
+
     private Installation() {}
 
     /**
@@ -28,7 +35,7 @@ public final class Installation {
      * @param applicationPackages the packages whose classes count as the application's own, even in a jar
      */
     public static LoaderPool newLoaderPool(ClassLoader source, List<String> applicationPackages) {
-        return new LoaderPool(source, install(), applicationPackages);
+        return new LoaderPool(source, install(), applicationPackages, Cache.DIRECTORY);
     }
 
     /**
@@ -40,8 +47,9 @@ public final class Installation {
         SetupCheck.requireClassPath();
         Instrumentation available = Agent.instrumentation();
         if (patcher == null && failure == null) {
-            try {
-                JdkPatcher created = new JdkPatcher(available, Concerns.rules());
+            // The self-test and the first seed need the engine, which loads meanwhile.
+            try (var _ = StartupClasses.preload()) {
+                JdkPatcher created = new JdkPatcher(available, Concerns.rules(), Cache.DIRECTORY);
                 created.install();
                 available.addTransformer(new GeneratedClasses(GeneratedAccess::rewrite));
                 if (created.failure() == null) {

@@ -1,5 +1,7 @@
 package io.clusterjar.agent.internal.install;
 
+import io.clusterjar.agent.internal.cache.CacheDirectory;
+import io.clusterjar.agent.internal.cache.ClassCache;
 import io.clusterjar.agent.internal.rewrite.ClassFile;
 import io.clusterjar.agent.internal.rewrite.Hierarchy;
 import io.clusterjar.agent.internal.rewrite.Origin;
@@ -9,6 +11,7 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,20 +23,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rewrites the bodies of JDK methods. A trial on the JDK's class files comes first, so an unknown JDK is left
  * untouched. The affected classes are then loaded and retransformed together, and no later class load runs the
- * rewriter. The transformer stays registered, because another agent may retransform the same classes.
+ * rewriter. The transformer stays registered, because another agent may retransform the same classes. A trial that
+ * has succeeded is not repeated for the same agent and JDK.
  */
 final class JdkPatcher implements ClassFileTransformer {
+    private static final String AFFECTED_FILE = "jdk.affected";
+
     private final Instrumentation instrumentation;
     private final Rules rules;
     private final JdkClasses jdk = new JdkClasses();
     private final Hierarchy hierarchy = new Hierarchy(jdk::read);
     private final Rewriter rewriter;
+    private final CacheDirectory directory;
+    private final ClassCache cache;
+    private final ClassCache.Section cached;
     private volatile Set<Class<?>> patched = Set.of();
     private volatile @Nullable Throwable failure;
 
-    JdkPatcher(Instrumentation instrumentation, Rules rules) {
+    JdkPatcher(Instrumentation instrumentation, Rules rules, CacheDirectory directory) {
         this.instrumentation = instrumentation;
         this.rules = rules;
+        this.directory = directory;
+        this.cache = new ClassCache(directory);
+        this.cached = cache.sectionOf("jrt:/");
         this.rewriter = new Rewriter(rules, hierarchy);
     }
 
@@ -48,10 +60,14 @@ final class JdkPatcher implements ClassFileTransformer {
     }
 
     void install() {
-        Set<Class<?>> affected = affectedClasses();
-        List<String> missing = rules.missingInJdk(hierarchy);
-        if (!missing.isEmpty()) {
-            throw new IllegalStateException("This JDK does not have " + String.join("; ", missing));
+        List<String> names = directory.readLines(AFFECTED_FILE);
+        if (names.isEmpty()) {
+            names = trial();
+            directory.writeLines(AFFECTED_FILE, names);
+        }
+        Set<Class<?>> affected = new LinkedHashSet<>();
+        for (String name : names) {
+            affected.add(load(name));
         }
         Bridge.define(rules.hooks());
         patched = affected;
@@ -61,21 +77,27 @@ final class JdkPatcher implements ClassFileTransformer {
         } catch (UnmodifiableClassException e) {
             throw new IllegalStateException("The JVM does not allow changes to its classes", e);
         }
+        cache.save();
     }
 
-    private Set<Class<?>> affectedClasses() {
+    /** Returns the names of the classes that the rules change, and throws if the JDK lacks what a rule needs. */
+    private List<String> trial() {
         Set<String> packages = new TreeSet<>();
         rules.jdkPatterns().forEach(pattern -> packages.addAll(jdk.packagesOf(pattern)));
-        Set<Class<?>> affected = new LinkedHashSet<>();
+        List<String> affected = new ArrayList<>();
         for (String packageName : packages) {
             for (String name : jdk.classesIn(packageName)) {
                 if (rules.coversJdkClass(name)) {
                     ClassFile file = Objects.requireNonNull(jdk.read(name));
                     if (!Arrays.equals(rewriter.rewrite(file), file.bytes())) {
-                        affected.add(load(name));
+                        affected.add(name);
                     }
                 }
             }
+        }
+        List<String> missing = rules.missingInJdk(hierarchy);
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("This JDK does not have " + String.join("; ", missing));
         }
         return affected;
     }
@@ -100,7 +122,16 @@ final class JdkPatcher implements ClassFileTransformer {
             return null;
         }
         try {
-            return rewriter.rewrite(new ClassFile(bytes, Origin.JDK));
+            // Another agent may have changed the class. The JVM passes its methods in an order that varies.
+            byte[] sorted = bytes.clone();
+            Arrays.sort(sorted);
+            long content = ClassCache.Entry.content(sorted);
+            ClassCache.Entry entry = cached.get(redefined.getName());
+            if (entry == null || entry.fingerprint() != content) {
+                entry = ClassCache.Entry.of(rewriter.rewrite(new ClassFile(bytes, Origin.JDK)), List.of(), content);
+                cached.put(redefined.getName(), entry);
+            }
+            return entry.bytes();
         } catch (RuntimeException | Error e) {
             failure = new IllegalStateException("Cannot rewrite " + name, e);
             return null;

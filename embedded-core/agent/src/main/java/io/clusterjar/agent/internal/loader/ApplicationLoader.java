@@ -1,11 +1,10 @@
 package io.clusterjar.agent.internal.loader;
 
 import io.clusterjar.agent.internal.boot.SetupCheck;
+import io.clusterjar.agent.internal.cache.ClassCache;
 import io.clusterjar.agent.internal.entropy.OrderHooks;
 import io.clusterjar.agent.internal.process.Task;
-import io.clusterjar.agent.internal.rewrite.ClassInfo;
 import io.clusterjar.agent.internal.rewrite.Hierarchy;
-import io.clusterjar.agent.internal.rewrite.Origin;
 import java.net.URL;
 import java.security.SecureClassLoader;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +50,7 @@ public final class ApplicationLoader extends SecureClassLoader {
 
     /** Returns true if a class of this loader belongs to a library, and not to the application. */
     public boolean isLibrary(Class<?> type) {
-        ClassInfo info = hierarchy().find(type.getName().replace('.', '/'));
-        return info != null && info.origin() == Origin.LIBRARY;
+        return classPath.isLibrary(type.getName().replace('.', '/'));
     }
 
     /** Logs a warning, unless this loader has logged it for an earlier run. */
@@ -85,9 +82,7 @@ public final class ApplicationLoader extends SecureClassLoader {
     /** Returns the class that was generated with this internal name and content, or null if this is the first. */
     @Nullable
     Class<?> findOrRecord(String name, byte[] classFile) {
-        CRC32 crc = new CRC32();
-        crc.update(classFile);
-        long checksum = ((long) classFile.length << Integer.SIZE) | crc.getValue();
+        long checksum = ClassCache.Entry.content(classFile);
         Class<?> first = findLoadedClass(name.replace('/', '.'));
         if (first == null) {
             generated.put(name, checksum);

@@ -1,6 +1,8 @@
 package io.clusterjar.agent.internal.loader;
 
 import io.clusterjar.access.simulation.Reruns;
+import io.clusterjar.agent.internal.cache.CacheDirectory;
+import io.clusterjar.agent.internal.cache.ClassCache;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.clusterjar.simulation.Run;
 import java.util.ArrayDeque;
@@ -12,13 +14,15 @@ import java.util.List;
  * loader, and runs in parallel get different ones. The pool holds no thread and no open file. Thread-safe.
  */
 public final class LoaderPool implements AutoCloseable {
+    private final ClassCache cache;
     private final ClassPath classPath;
     private final Deque<ApplicationLoader> idle = new ArrayDeque<>();
     private boolean closed;
 
     /** Creates a pool in which the classes of these packages count as the application's own, even in a jar. */
-    public LoaderPool(ClassLoader source, Rules rules, List<String> applicationPackages) {
-        this.classPath = new ClassPath(source, rules, applicationPackages);
+    public LoaderPool(ClassLoader source, Rules rules, List<String> applicationPackages, CacheDirectory directory) {
+        this.cache = new ClassCache(directory);
+        this.classPath = new ClassPath(source, rules, applicationPackages, cache);
     }
 
     /** Returns a loader for a run. A run that checks a failure gets a new one, which is not used again. */
@@ -65,6 +69,7 @@ public final class LoaderPool implements AutoCloseable {
 
         /** Ends the lease without returning the loader, for example because a stuck thread still uses it. */
         public void discard() {
+            cache.save();
             synchronized (LoaderPool.this) {
                 ended = true;
             }
@@ -73,6 +78,7 @@ public final class LoaderPool implements AutoCloseable {
         /** Returns the loader to the pool, unless the lease has ended. */
         @Override
         public void close() {
+            cache.save();
             synchronized (LoaderPool.this) {
                 if (!ended && !closed && !loader.isFull()) {
                     idle.push(loader);

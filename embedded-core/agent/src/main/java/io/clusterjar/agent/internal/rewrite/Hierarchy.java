@@ -1,20 +1,51 @@
 package io.clusterjar.agent.internal.rewrite;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about classes from their bytes, without loading them. Takes internal names. Thread-safe. */
+/**
+ * Answers questions about classes from their bytes, without loading them. Takes internal names. Thread-safe, except for
+ * the views of {@link #recordingTo}.
+ */
 public final class Hierarchy {
+    /** A derived value, and the classes from which it follows. */
+    private record Fact(@Nullable Object value, List<String> inputs) {}
+
     private final Function<String, @Nullable ClassFile> files;
-    private final Map<String, Optional<ClassInfo>> known = new ConcurrentHashMap<>();
-    private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ClassInfo>> known;
+    private final Map<Class<?>, Map<String, Fact>> facts;
+    private final @Nullable Set<String> inputs;
 
     /** Creates a hierarchy over a function that returns null for a missing class. */
     public Hierarchy(Function<String, @Nullable ClassFile> files) {
         this.files = files;
+        this.known = new ConcurrentHashMap<>();
+        this.facts = new ConcurrentHashMap<>();
+        this.inputs = null;
+    }
+
+    private Hierarchy(Hierarchy shared, Set<String> inputs) {
+        this.files = shared.files;
+        this.known = shared.known;
+        this.facts = shared.facts;
+        this.inputs = inputs;
+    }
+
+    /** Returns a view that adds to a set every class on which its answers depend, including the missing ones. */
+    public Hierarchy recordingTo(Set<String> inputs) {
+        return new Hierarchy(this, inputs);
+    }
+
+    private void use(String name) {
+        if (inputs != null) {
+            inputs.add(name);
+        }
     }
 
     /** Returns the declarations of a class, or null for an array or a class without a class file. */
@@ -22,6 +53,7 @@ public final class Hierarchy {
         if (name == null || name.startsWith("[")) {
             return null;
         }
+        use(name);
         Optional<ClassInfo> info = known.get(name);
         if (info == null) {
             info = Optional.ofNullable(files.apply(name)).map(ClassInfo::read);
@@ -30,13 +62,28 @@ public final class Hierarchy {
         return info.orElse(null);
     }
 
-    /** Returns the one object of this type that caches facts about these classes, creating it on first use. */
-    public <T> T attachment(Class<T> type, Function<Hierarchy, T> factory) {
-        return type.cast(attachments.computeIfAbsent(type, _ -> factory.apply(this)));
+    /**
+     * Returns the value of this type for a class, and derives it on first use.
+     *
+     * @param derive must ask only the hierarchy that it receives
+     */
+    public <T> @Nullable T fact(Class<T> type, String name, Function<Hierarchy, @Nullable T> derive) {
+        Map<String, Fact> byName = facts.computeIfAbsent(type, _ -> new ConcurrentHashMap<>());
+        Fact fact = byName.get(name);
+        if (fact == null) {
+            Set<String> used = new HashSet<>();
+            fact = new Fact(derive.apply(recordingTo(used)), List.copyOf(used));
+            byName.put(name, fact);
+        }
+        if (inputs != null) {
+            inputs.addAll(fact.inputs());
+        }
+        return type.cast(fact.value());
     }
 
     /** Reads the file of a class again. */
     public @Nullable ClassFile read(String name) {
+        use(name);
         return files.apply(name);
     }
 

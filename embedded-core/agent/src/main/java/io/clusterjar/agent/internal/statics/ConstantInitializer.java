@@ -14,6 +14,7 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import io.clusterjar.agent.internal.rewrite.ClassFile;
 import io.clusterjar.agent.internal.rewrite.ClassInfo;
 import io.clusterjar.agent.internal.rewrite.Hierarchy;
+import io.clusterjar.agent.internal.rewrite.Names;
 import io.clusterjar.agent.internal.rewrite.Origin;
 import java.util.HashSet;
 import java.util.List;
@@ -178,7 +179,7 @@ final class ConstantInitializer {
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
             String method = owner + "." + name;
-            if (!SharedLibraries.isLogging(owner) && PURE_METHODS.stream().noneMatch(method::startsWith)) {
+            if (!SharedLibraries.isLogging(owner) && !Names.startsWithAny(method, PURE_METHODS)) {
                 require(name.equals("<init>"));
                 checkConstructor(owner, descriptor);
             }

@@ -17,7 +17,7 @@ public final class GeneratedAccess {
     /** Returns the rewritten class, or null if it uses no field that has a value per process. */
     public static byte @Nullable [] rewrite(byte[] classFile, Hierarchy hierarchy) {
         ClassReader reader = new ClassReader(classFile);
-        StaticsSelection selection = StaticsSelection.of(hierarchy);
+        StaticsSelection selection = new StaticsSelection(hierarchy);
         if (hierarchy.find(reader.getClassName()) != null || !usesPerProcessField(reader, selection)) {
             return null;
         }

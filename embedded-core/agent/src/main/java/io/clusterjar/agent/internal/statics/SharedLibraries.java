@@ -1,7 +1,8 @@
 package io.clusterjar.agent.internal.statics;
 
+import static io.clusterjar.agent.internal.rewrite.Names.startsWithAny;
+
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The libraries whose static fields all processes of a class loader share. Their state describes classes or leaves the
@@ -63,10 +64,10 @@ public final class SharedLibraries {
 
     /** Returns true if the class with this internal name belongs to such a library. */
     public static boolean contains(String className) {
-        return Stream.of(LOGGING, HOST_FACTS, OTHERS).flatMap(List::stream).anyMatch(className::startsWith);
+        return isLogging(className) || startsWithAny(className, HOST_FACTS) || startsWithAny(className, OTHERS);
     }
 
     static boolean isLogging(String className) {
-        return LOGGING.stream().anyMatch(className::startsWith);
+        return startsWithAny(className, LOGGING);
     }
 }

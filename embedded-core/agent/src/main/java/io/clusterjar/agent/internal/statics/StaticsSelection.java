@@ -6,37 +6,28 @@ import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import io.clusterjar.agent.internal.rewrite.ClassInfo;
 import io.clusterjar.agent.internal.rewrite.Hierarchy;
 import io.clusterjar.agent.internal.rewrite.Origin;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which static fields have one value per process. It reads class files and never loads a class. All names are
- * internal names, such as {@code java/lang/String}. Thread-safe.
+ * internal names, such as {@code java/lang/String}.
  */
 final class StaticsSelection {
 
     private final Hierarchy hierarchy;
-    private final Map<String, Optional<ClassOutline>> outlines = new ConcurrentHashMap<>();
 
-    private StaticsSelection(Hierarchy hierarchy) {
+    StaticsSelection(Hierarchy hierarchy) {
         this.hierarchy = hierarchy;
-    }
-
-    static StaticsSelection of(Hierarchy hierarchy) {
-        return hierarchy.attachment(StaticsSelection.class, StaticsSelection::new);
     }
 
     /** Returns the outline of a class that each process initializes, or null if the class is initialized once. */
     @Nullable
     ClassOutline perProcess(String name) {
-        Optional<ClassOutline> outline = outlines.get(name);
-        if (outline == null) {
-            outline = select(name);
-            outlines.put(name, outline);
-        }
-        return outline.orElse(null);
+        return hierarchy.fact(
+                ClassOutline.class,
+                name,
+                view -> new StaticsSelection(view).select(name).orElse(null));
     }
 
     /** Returns the class that declares a field, as the JVM resolves it, if the field has a value per process. */

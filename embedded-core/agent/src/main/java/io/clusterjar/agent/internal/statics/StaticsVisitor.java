@@ -49,7 +49,7 @@ public final class StaticsVisitor extends ClassVisitor {
     /** Adds the rules of this package. */
     public static void register(Rules rules) {
         rules.visitApplication(
-                (next, context) -> new StaticsVisitor(next, StaticsSelection.of(context.hierarchy()), context.name()));
+                (next, context) -> new StaticsVisitor(next, new StaticsSelection(context.hierarchy()), context.name()));
         HandleHooks.register(rules);
         rules.redirect(
                 "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;",

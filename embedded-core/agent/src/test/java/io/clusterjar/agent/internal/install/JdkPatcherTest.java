@@ -2,6 +2,7 @@ package io.clusterjar.agent.internal.install;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.agent.internal.cache.CacheDirectory;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
@@ -26,7 +27,7 @@ class JdkPatcherTest {
         rules.onEntry("java/lang/Thread.removed()V", Hooks.class, "nothing");
         rules.onEntry("java/lang/Removed.run()V", Hooks.class, "nothing");
 
-        assertThatThrownBy(new JdkPatcher(unused, rules)::install)
+        assertThatThrownBy(new JdkPatcher(unused, rules, CacheDirectory.none())::install)
                 .hasMessage("This JDK does not have the method java/lang/Thread.removed()V;"
                         + " the method java/lang/Removed.run()V");
     }
@@ -35,7 +36,7 @@ class JdkPatcherTest {
     void shouldLeaveTheJdkUntouchedWhenAVisitorChangesNothing() {
         rules.visitJdk((next, context) -> new ClassVisitor(Opcodes.ASM9, next) {}, "java/net/Socket");
 
-        assertThatThrownBy(new JdkPatcher(unused, rules)::install)
+        assertThatThrownBy(new JdkPatcher(unused, rules, CacheDirectory.none())::install)
                 .hasMessage("This JDK does not have the code that a visitor changes in java/net/Socket");
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.agent.internal.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.agent.internal.cache.CacheDirectory;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -28,7 +29,7 @@ class FinalizersTest {
     void shouldEmptyTheFinalizerOfAReloadedClass() throws ReflectiveOperationException {
         Rules rules = new Rules();
         Finalizers.register(rules);
-        ApplicationLoader loader = new LoaderPool(getClass().getClassLoader(), rules, List.of())
+        ApplicationLoader loader = new LoaderPool(getClass().getClassLoader(), rules, List.of(), CacheDirectory.none())
                 .lease()
                 .loader();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.agent.internal.cache.CacheDirectory;
 import io.clusterjar.agent.internal.rewrite.Origin;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.lettuce.core.RedisClient;
@@ -27,7 +28,8 @@ import org.springframework.boot.SpringBootVersion;
 
 class LoaderPoolTest {
     private final Rules rules = new Rules();
-    private final LoaderPool pool = new LoaderPool(getClass().getClassLoader(), rules, List.of());
+    private final LoaderPool pool =
+            new LoaderPool(getClass().getClassLoader(), rules, List.of(), CacheDirectory.none());
     private final ApplicationLoader loader = pool.lease().loader();
 
     public static class Service {
@@ -105,8 +107,10 @@ class LoaderPoolTest {
         Files.write(Files.createDirectories(root.resolve("a b")).resolve("Old.class"), writer.toByteArray());
 
         try (URLClassLoader source = new URLClassLoader(new URL[] {root.toUri().toURL()})) {
-            Class<?> type =
-                    new LoaderPool(source, rules, List.of()).lease().loader().loadClass("a b.Old");
+            Class<?> type = new LoaderPool(source, rules, List.of(), CacheDirectory.none())
+                    .lease()
+                    .loader()
+                    .loadClass("a b.Old");
 
             URL location = type.getProtectionDomain().getCodeSource().getLocation();
             assertThat(Path.of(location.toURI())).isEqualTo(root);
@@ -118,8 +122,9 @@ class LoaderPoolTest {
         Files.writeString(root.resolve("Broken.class"), "not a class file");
 
         try (URLClassLoader source = new URLClassLoader(new URL[] {root.toUri().toURL()})) {
-            ApplicationLoader broken =
-                    new LoaderPool(source, rules, List.of()).lease().loader();
+            ApplicationLoader broken = new LoaderPool(source, rules, List.of(), CacheDirectory.none())
+                    .lease()
+                    .loader();
 
             assertThatThrownBy(() -> broken.loadClass("Broken"))
                     .isInstanceOf(LinkageError.class)

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Treats its nested classes as those of a library. */
 class StaticsSelectionTest {
 
-    private final StaticsSelection selection = StaticsSelection.of(new Hierarchy(StaticsSelectionTest::read));
+    private final StaticsSelection selection = new StaticsSelection(new Hierarchy(StaticsSelectionTest::read));
 
     @ParameterizedTest
     @ValueSource(classes = {Constants.class, Serialized.class, WithNativeMethod.class})
