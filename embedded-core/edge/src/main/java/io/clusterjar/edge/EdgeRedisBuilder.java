@@ -20,6 +20,7 @@ import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.DiskBudget;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.StartupClasses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -526,6 +527,12 @@ public final class EdgeRedisBuilder {
      * @throws io.clusterjar.StartFailedException if the directory or the port is in use, or the data cannot be loaded
      */
     public EdgeRedis start() {
+        try (var _ = StartupClasses.preload()) { // loads the engine while this thread checks the settings and the files
+            return startMachine();
+        }
+    }
+
+    private EdgeRedis startMachine() {
         OutboxSettings outboxSettings = outboxSettings();
         ClusterSettings cluster = clusterSettings();
         return operator.start(name, cluster, () -> {

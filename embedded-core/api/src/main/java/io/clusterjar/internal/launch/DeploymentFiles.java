@@ -114,7 +114,8 @@ final class DeploymentFiles {
     }
 
     private void saveRole(ManagedNode managedNode, SavedRole role) {
-        if (!role.equals(savedRole(managedNode))) {
+        // The first call of a record's equals takes a new JVM 20 ms.
+        if (!role.toString().equals(String.valueOf(savedRole(managedNode)))) {
             write(nameOf(managedNode.index()), role.toString());
         }
         managedNode.startRole().setSaved(role);

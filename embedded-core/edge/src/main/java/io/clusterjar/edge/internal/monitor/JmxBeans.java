@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.runtime.Uninterruptibly;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import javax.management.Attribute;
 import javax.management.AttributeList;
@@ -20,6 +22,7 @@ import javax.management.JMException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
@@ -34,21 +37,47 @@ public final class JmxBeans implements AutoCloseable {
 
     private JmxBeans() {}
 
-    /** Registers the MBeans. If the machine's name is in use, it appends {@code -2}, and so on. */
+    /**
+     * Registers the MBeans. If the machine's name is in use, it appends {@code -2}, and so on.
+     *
+     * <p>Creating the platform's MBean server takes a quarter of a machine's start, so another thread does it. That
+     * thread holds the monitor of {@link ManagementFactory#getPlatformMBeanServer}, so callers find the MBeans.
+     */
     public static AutoCloseable register(Monitor monitor, List<String> nodes) {
         JmxBeans beans = new JmxBeans();
-        try {
-            String name = beans.registerMachine(monitor.machine(), new Bean(monitor, null));
-            for (String node : nodes) {
-                beans.add("type=Node,machine=" + name + ",node=" + node, new Bean(monitor, node));
-            }
+        CountDownLatch locked = new CountDownLatch(1);
+        if (!MBeanServerFactory.findMBeanServer(null).isEmpty()) {
+            beans.addAll(monitor, nodes, locked);
             return beans;
-        } catch (JMException e) {
+        }
+        Thread thread = Thread.ofPlatform()
+                .name("clusterjar-" + monitor.machine() + "-jmx")
+                .daemon()
+                .start(() -> beans.addAll(monitor, nodes, locked));
+        Uninterruptibly.await(locked::await);
+        return () -> {
+            Uninterruptibly.join(thread);
             beans.close();
-            throw new IllegalStateException("Cannot register the MBeans of " + monitor.machine(), e);
-        } catch (RuntimeException | LinkageError e) { // JMX logs through the user's logging set-up, which can throw
-            LazyLogger.of(DOMAIN).log(Level.WARNING, monitor.machine() + ": runs without its MBeans", e);
-            return beans;
+        };
+    }
+
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // Callers of that class must wait for the MBeans.
+    private void addAll(Monitor monitor, List<String> nodes, CountDownLatch locked) {
+        System.Logger log = LazyLogger.of(DOMAIN);
+        try {
+            // Starts the logging library, which JMX uses, and which may itself need the monitor.
+            var _ = log.isLoggable(Level.WARNING);
+            synchronized (ManagementFactory.class) {
+                locked.countDown();
+                String name = registerMachine(monitor.machine(), new Bean(monitor, null));
+                for (String node : nodes) {
+                    add("type=Node,machine=" + name + ",node=" + node, new Bean(monitor, node));
+                }
+            }
+        } catch (JMException | RuntimeException | LinkageError e) { // the user's logging set-up can throw
+            log.log(Level.WARNING, monitor.machine() + ": runs without its MBeans", e);
+        } finally {
+            locked.countDown();
         }
     }
 

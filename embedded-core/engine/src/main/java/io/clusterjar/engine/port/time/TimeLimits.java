@@ -5,10 +5,11 @@ import java.util.Objects;
 
 /** Range checks for durations. Time is kept as nanoseconds in a {@code long}, which overflows after 292 years. */
 public final class TimeLimits {
-    public static final Duration MAX_TIME = Duration.ofDays(50 * 365);
+    private static final int MAX_DAYS = 50 * 365;
+    public static final Duration MAX_TIME = Duration.ofDays(MAX_DAYS);
 
-    /** Cached because {@code Duration.negated()} uses {@code BigDecimal} and the clock is advanced often. */
-    private static final Duration MIN_TIME = MAX_TIME.negated();
+    /** {@code Duration.negated()} would initialise {@code BigDecimal}, which takes a new JVM 20 ms. */
+    private static final Duration MIN_TIME = Duration.ofDays(-MAX_DAYS);
 
     private TimeLimits() {}
 
