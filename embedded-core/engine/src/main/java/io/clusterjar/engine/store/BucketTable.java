@@ -439,6 +439,7 @@ abstract class BucketTable {
         resizePauses++;
         try {
             int count = read(bucket);
+            prefetchEntries(loaded, count);
             int[] entries = Arrays.copyOf(loaded, count);
             for (int position : entries) {
                 if (!visitor.test(position)) {

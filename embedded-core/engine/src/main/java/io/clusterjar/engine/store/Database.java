@@ -187,6 +187,11 @@ public final class Database {
         return new KeyEntry(this).bind(this, position, key, 0, key.length).markScanned();
     }
 
+    /** Like {@link #entry}, but reuses an entry and its buffer. */
+    KeyEntry bindCopy(KeyEntry entry, int position) {
+        return entry.bindCopy(this, position, keys.page(position), keys.keyOffset(position), keys.keyLength(position));
+    }
+
     KeyTable keys() {
         return keys;
     }

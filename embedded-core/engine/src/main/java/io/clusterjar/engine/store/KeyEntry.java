@@ -13,6 +13,8 @@ public final class KeyEntry {
     /** The {@link #expireAtMs()} of a key without a TTL. */
     public static final long NEVER = -1;
 
+    private static final int SPARE_KEY_BYTES = 16;
+
     private Database database;
     int position;
     private byte[] key = Bytes.EMPTY;
@@ -43,6 +45,13 @@ public final class KeyEntry {
         this.offset = offset;
         this.length = length;
         return this;
+    }
+
+    /** Like {@link #bind}, with a copy of the key. The buffer is longer than the key, so {@link #key} never exposes it. */
+    KeyEntry bindCopy(Database database, int position, byte[] buffer, int offset, int length) {
+        byte[] copy = key.length > Math.max(length, this.length) ? key : new byte[length + SPARE_KEY_BYTES];
+        System.arraycopy(buffer, offset, copy, 0, length);
+        return bind(database, position, copy, 0, length);
     }
 
     /** Returns the string view. It is reused until the string is modified in place and becomes an object. */
@@ -84,6 +93,11 @@ public final class KeyEntry {
             offset = 0;
         }
         return key;
+    }
+
+    /** Writes the key without copying it. */
+    public void writeKey(RdbEncoder out) {
+        out.string(key, offset, length);
     }
 
     private KeyTable keys() {

@@ -3,6 +3,7 @@ package io.clusterjar.engine.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A point-in-time view of all keys that is traversed while commands continue. It replaces the copy-on-write memory of
@@ -35,6 +36,9 @@ public final class KeyspaceSnapshot {
     private int databaseIndex; // index of the database being scanned
     private long cursor;
     private boolean ended;
+
+    /** Reused, because the garbage of a large snapshot would cause a collection, which stops the node's clients. */
+    private @Nullable KeyEntry spare;
 
     KeyspaceSnapshot(Keyspace keyspace, Visitor visitor) {
         this.keyspace = keyspace;
@@ -101,6 +105,9 @@ public final class KeyspaceSnapshot {
     /** Passes a key that was not visited yet to the visitor. */
     void visit(Database database, int position) {
         visited++;
-        visitor.visit(database.index(), database.entry(position));
+        KeyEntry entry = spare == null ? new KeyEntry(database).markScanned() : spare;
+        spare = null; // the visitor can cause another visit
+        visitor.visit(database.index(), database.bindCopy(entry, position));
+        spare = entry;
     }
 }

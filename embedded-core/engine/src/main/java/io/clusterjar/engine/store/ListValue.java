@@ -1,10 +1,10 @@
 package io.clusterjar.engine.store;
 
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
+import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,9 +100,24 @@ public final class ListValue extends Value {
 
     /** Returns the listpacks in order, for reading. There is exactly one in the {@code listpack} encoding. */
     public Iterable<Listpack> nodes() {
-        return () -> Stream.iterate(head, Objects::nonNull, node -> node.next)
-                .map(ListNode::readable)
-                .iterator();
+        return () -> new Iterator<>() {
+            private @Nullable ListNode node = head;
+
+            @Override
+            public boolean hasNext() {
+                return node != null;
+            }
+
+            @Override
+            public Listpack next() {
+                ListNode current = node;
+                if (current == null) {
+                    throw new NoSuchElementException();
+                }
+                node = current.next;
+                return current.readable();
+            }
+        };
     }
 
     ListNode head() {

@@ -29,6 +29,9 @@ public final class RdbOutput implements RdbEncoder {
     private final LongPredicate canAllocate;
     private @Nullable Lzf lzf;
     private byte[] buffer = new byte[INITIAL_BYTES];
+    /** The reused output of the compression of short strings. */
+    private byte[] compressed = Bytes.EMPTY;
+
     private int length;
     private int checksummed;
     private long crc;
@@ -156,7 +159,10 @@ public final class RdbOutput implements RdbEncoder {
             return false;
         }
         int limit = count - MIN_SAVING_BYTES;
-        byte[] out = new byte[limit + MIN_SAVING_BYTES];
+        byte[] out = count <= compressed.length ? compressed : new byte[count];
+        if (count <= CHUNK_BYTES) {
+            compressed = out;
+        }
         int size = lzf.compress(bytes, offset, count, out, limit);
         if (size == 0) {
             return false;

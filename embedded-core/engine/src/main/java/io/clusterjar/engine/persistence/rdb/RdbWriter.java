@@ -121,7 +121,14 @@ public final class RdbWriter implements KeyspaceWriter {
             out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
         if (!(ownDialect && entry.isStoredInParts() && copyIfHeapIsShort(entry))) {
-            writeValue(entry.key(), entry.value());
+            Value value = entry.value();
+            if (refusesLoss) {
+                requireStorable(entry.key(), value);
+            }
+            TypeOps<Value> ops = TypeOps.of(value);
+            out.raw(ops.rdbType(value, dialect));
+            entry.writeKey(out);
+            ops.writeRdb(value, dialect, out);
         }
     }
 
@@ -147,7 +154,13 @@ public final class RdbWriter implements KeyspaceWriter {
     /** Writes a key without LRU or LFU metadata. */
     public void entry(byte[] key, Value value, long expireAtMs) {
         writeExpiry(expireAtMs);
-        writeValue(key, value);
+        if (refusesLoss) {
+            requireStorable(key, value);
+        }
+        TypeOps<Value> ops = TypeOps.of(value);
+        out.raw(ops.rdbType(value, dialect));
+        out.string(key);
+        ops.writeRdb(value, dialect, out);
     }
 
     /** Writes a key of another RDB without decoding it. The value must be valid in this writer's dialect. */
@@ -165,15 +178,11 @@ public final class RdbWriter implements KeyspaceWriter {
         }
     }
 
-    private void writeValue(byte[] key, Value value) {
-        TypeOps<Value> ops = TypeOps.of(value);
-        if (refusesLoss && ops.losesData(value, dialect)) {
+    private void requireStorable(byte[] key, Value value) {
+        if (TypeOps.of(value).losesData(value, dialect)) {
             UnstorableKeyException cause = new UnstorableKeyException(Bytes.text(key), selected, dialect);
             throw new UncheckedIOException(cause.getMessage(), cause);
         }
-        out.raw(ops.rdbType(value, dialect));
-        out.string(key);
-        ops.writeRdb(value, dialect, out);
     }
 
     @Override
