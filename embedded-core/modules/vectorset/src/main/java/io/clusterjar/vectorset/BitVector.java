@@ -24,7 +24,19 @@ final class BitVector extends Vector {
 
     @Override
     Probe probe() {
-        return other -> differingBits(words, ((BitVector) other).words) * 2f / dimensions;
+        return new Probe() {
+            @Override
+            public float distanceTo(Vector other) {
+                return differingBits(words, ((BitVector) other).words) * 2f / dimensions;
+            }
+
+            @Override
+            public void distancesTo(Vector[] others, int from, int count, float[] distances) {
+                for (int i = 0; i < count; i++) {
+                    distances[i] = distanceTo(others[from + i]);
+                }
+            }
+        };
     }
 
     private static int differingBits(long[] a, long[] b) {

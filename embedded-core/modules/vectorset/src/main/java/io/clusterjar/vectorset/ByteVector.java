@@ -41,10 +41,20 @@ final class ByteVector extends Vector {
         int[] third = unpack(2);
         int[] fourth = unpack(3);
         float step = range / STEPS;
-        return other -> {
-            int product = product(((ByteVector) other).words, first, second, third, fourth);
-            float cosine = product * (step * (other.range / STEPS));
-            return 1 - Math.clamp(cosine, -1f, 1f);
+        return new Probe() {
+            @Override
+            public float distanceTo(Vector other) {
+                int product = product(((ByteVector) other).words, first, second, third, fourth);
+                float cosine = product * (step * (other.range / STEPS));
+                return 1 - Math.clamp(cosine, -1f, 1f);
+            }
+
+            @Override
+            public void distancesTo(Vector[] others, int from, int count, float[] distances) {
+                for (int i = 0; i < count; i++) {
+                    distances[i] = distanceTo(others[from + i]);
+                }
+            }
         };
     }
 

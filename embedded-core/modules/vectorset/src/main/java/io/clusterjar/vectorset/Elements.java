@@ -28,6 +28,11 @@ final class Elements {
         return vectors[index];
     }
 
+    /** Stores the distances to the elements from an index on, as far as both the array and the elements reach. */
+    void distances(Vector.Probe query, int from, float[] distances) {
+        query.distancesTo(vectors, from, Math.min(distances.length, size - from), distances);
+    }
+
     List<Element> asList() {
         return Collections.unmodifiableList(Arrays.asList(elements).subList(0, size));
     }

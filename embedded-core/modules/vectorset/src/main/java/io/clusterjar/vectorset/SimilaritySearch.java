@@ -19,6 +19,7 @@ final class SimilaritySearch {
     private static final int DEFAULT_FILTER_EFFORT_PER_RESULT = 100;
     private static final int BYTES_PER_RESULT = 56;
     private static final int BYTES_PER_CANDIDATE = 24;
+    private static final int SCAN_BATCH = 64;
     private static final String INVALID_EPSILON = "ERR invalid EPSILON";
 
     private final Call call;
@@ -106,8 +107,12 @@ final class SimilaritySearch {
         call.reserveMemory((long) wanted * BYTES_PER_RESULT);
         Elements elements = set.elements();
         Nearest nearest = new Nearest(wanted);
+        float[] distances = new float[SCAN_BATCH];
         for (int index = 0; index < elements.size(); index++) {
-            float distance = query.distanceTo(elements.vector(index));
+            if (index % SCAN_BATCH == 0) {
+                elements.distances(query, index, distances);
+            }
+            float distance = distances[index % SCAN_BATCH];
             long rank = Neighbor.rank(index, distance);
             if (!exceedsEpsilon(distance) && !nearest.excludes(rank) && matches(elements, index)) {
                 nearest.add(rank);

@@ -21,6 +21,12 @@ abstract sealed class Vector permits ByteVector, FloatVector, BitVector {
          * opposite one. It is the same in both directions.
          */
         float distanceTo(Vector other);
+
+        /**
+         * Stores the distances to {@code count} consecutive vectors. Each implementation has its own loop, because a
+         * shared one would make a virtual call for each vector.
+         */
+        void distancesTo(Vector[] others, int from, int count, float[] distances);
     }
 
     Vector(float norm, float range) {

@@ -43,6 +43,32 @@ class VectorTest {
     }
 
     @Test
+    void shouldRoundAsRedisDoesWhenTheComponentsAreFloats() {
+        for (int dimensions = 1; dimensions <= MAX_DIMENSIONS; dimensions++) {
+            Space space = new Space(dimensions, Quantization.NOQUANT);
+            Vector a = randomVector(space);
+            Vector[] others = {randomVector(space), randomVector(space)};
+            float[] products = new float[dimensions];
+            for (int i = 0; i < dimensions; i++) {
+                products[i] = Space.floatAt(a.bytes(), i) * Space.floatAt(others[1].bytes(), i);
+            }
+            float[] sums = new float[2];
+            int at = 0;
+            for (; at < dimensions / 8 * 8; at += 4) {
+                sums[at / 4 % 2] += products[at] + products[at + 1] + products[at + 2] + products[at + 3];
+            }
+            for (; at < dimensions; at++) {
+                sums[0] += products[at];
+            }
+            float[] distances = new float[1];
+
+            a.probe().distancesTo(others, 1, 1, distances);
+
+            assertThat(distances).containsExactly(1 - (sums[0] + sums[1]));
+        }
+    }
+
+    @Test
     void shouldMultiplyEveryByteWhenTheLastWordIsPartial() {
         for (int dimensions = 1; dimensions <= MAX_DIMENSIONS; dimensions++) {
             assertProduct(randomBytes(dimensions), randomBytes(dimensions), 0.1f);
