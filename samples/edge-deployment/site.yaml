@@ -51,8 +51,7 @@ spec:
       containers:
         - name: edge
           image: registry.example.com/clusterjar:1
-          command: [java, -Xmx512m, "-XX:+ExitOnOutOfMemoryError", -Dsun.net.inetaddr.ttl=5,
-                    -jar, /opt/clusterjar/clusterjar.jar, edge]
+          command: [/opt/clusterjar/clusterjar, edge]
           args:
             - --name=$(POD_NAME)
             - --directory=/var/lib/clusterjar/data

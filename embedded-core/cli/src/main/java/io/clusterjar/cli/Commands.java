@@ -8,6 +8,8 @@ import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.up.DownCommand;
 import io.clusterjar.cli.up.UpCommand;
 import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
 
 /** The list of commands. They are created by name, so that an invocation loads only the one that it runs. */
 final class Commands {
@@ -48,5 +50,21 @@ final class Commands {
             case "help" -> new HelpCommand();
             default -> RemoteCommands.create(name, context);
         };
+    }
+
+    /** Returns the first line of a command's description, without building its options. */
+    static String summary(String name) {
+        Class<?> type = switch (name) {
+            case "up" -> UpCommand.class;
+            case "down" -> DownCommand.class;
+            case "demo" -> DemoCommand.class;
+            case "simulate" -> SimulateCommand.class;
+            case "server" -> ServerCommand.class;
+            case "edge" -> EdgeCommand.class;
+            case "completion" -> CompletionCommand.class;
+            case "help" -> HelpCommand.class;
+            default -> RemoteCommands.typeOf(name);
+        };
+        return Objects.requireNonNull(type.getAnnotation(Command.class)).description()[0];
     }
 }

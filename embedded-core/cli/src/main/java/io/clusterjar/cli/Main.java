@@ -71,7 +71,7 @@ public final class Main {
             command.getCommandSpec().usageMessage().sortOptions(false).abbreviateSynopsis(true);
             root.addSubcommand(name, command);
         }
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, RootCommand::commandList);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> RootCommand.commandList());
         // These settings apply to the subcommands that have been added so far.
         root.setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -88,16 +88,17 @@ public final class Main {
         return root;
     }
 
-    /** Returns the command to run, or all commands for help, completion and suggestions. Each one delays the start. */
+    /** Returns the commands that these arguments can use. Each one delays the start. */
     private static List<String> neededCommands(String[] args) {
-        if (args.length == 1 && List.of("-V", "--version").contains(args[0])) {
-            return List.of();
-        }
         List<String> all = Commands.names();
-        boolean single = args.length > 0
-                && all.contains(args[0])
-                && !List.of("help", "completion").contains(args[0]);
-        return single ? List.of(args[0]) : all;
+        String first = args.length == 0 ? "" : args[0];
+        if (first.equals("completion")) {
+            return all;
+        }
+        if (first.equals("help") && args.length > 1 && !args[1].equals(first) && all.contains(args[1])) {
+            return List.of(first, args[1]);
+        }
+        return List.of(all.contains(first) ? first : "help"); // the synopsis names COMMAND only if there is one
     }
 
     private static int reportUsage(ParameterException e, Context context) {

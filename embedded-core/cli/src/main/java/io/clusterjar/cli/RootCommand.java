@@ -2,10 +2,8 @@ package io.clusterjar.cli;
 
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,15 +56,12 @@ final class RootCommand implements Callable<Integer> {
     }
 
     /** Renders the commands in groups, each with the first line of its description. */
-    static String commandList(Help help) {
+    static String commandList() {
         StringBuilder text = new StringBuilder();
         for (Commands.Group group : Commands.GROUPS) {
             text.append(String.format("%n%s:%n", group.heading()));
             for (String name : group.names()) {
-                CommandLine command =
-                        Objects.requireNonNull(help.commandSpec().subcommands().get(name));
-                String[] description = command.getCommandSpec().usageMessage().description();
-                text.append(String.format("  %-13s%s%n", name, description.length == 0 ? "" : description[0]));
+                text.append(String.format("  %-13s%s%n", name, Commands.summary(name)));
             }
         }
         return text.toString();

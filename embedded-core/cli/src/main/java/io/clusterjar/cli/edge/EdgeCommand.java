@@ -56,6 +56,7 @@ public final class EdgeCommand implements Callable<Integer> {
         AddEventCommand.addTo(spec, context);
         MachineCommand.addTo(spec, context);
         CertificatesCommand.addTo(spec, context);
+        WarmUpCommand.addTo(spec, context);
     }
 
     /** Returns the command with its options. */

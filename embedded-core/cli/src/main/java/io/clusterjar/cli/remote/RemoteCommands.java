@@ -29,6 +29,11 @@ public final class RemoteCommands {
         return spec;
     }
 
+    /** Returns the annotated class of a command. */
+    public static Class<?> typeOf(String name) {
+        return create(requireNonNull(name, "name")).getClass();
+    }
+
     private static RemoteCommand create(String name) {
         return switch (name) {
             case "status" -> new StatusCommand();
