@@ -43,22 +43,26 @@ final class ApplicationScenario {
 
     /** Takes the stack and the number of rounds. */
     public static void main(String[] args) {
-        Stack stack = Stack.valueOf(args[0]);
-        measure(
-                ApplicationWorkload.of(stack.application)
-                        .property("spring.data.redis.timeout", Applications.TIMEOUT.toString())
-                        .property("spring.data.redis.lettuce.cluster.refresh.period", Applications.REFRESH.toString())
-                        .scenario(Applications.Requests.class),
-                Integer.parseInt(args[1]));
+        measure(workload(Stack.valueOf(args[0])), Integer.parseInt(args[1]));
+    }
+
+    static ApplicationWorkload workload(Stack stack) {
+        return ApplicationWorkload.of(stack.application)
+                .property("spring.data.redis.timeout", Applications.TIMEOUT.toString())
+                .property("spring.data.redis.lettuce.cluster.refresh.period", Applications.REFRESH.toString())
+                .scenario(Applications.Requests.class);
+    }
+
+    static Simulation simulation(ApplicationWorkload workload) {
+        return Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
+                .faults(FaultMix.standard())
+                .duration(DURATION)
+                .workload(workload);
     }
 
     static void measure(ApplicationWorkload workload, int rounds) {
         int seeds = seeds(rounds);
-        Simulation simulation = Simulation.of(
-                        EmbeddedCluster.builder().masters(3).replicas(1))
-                .faults(FaultMix.standard())
-                .duration(DURATION)
-                .workload(workload);
+        Simulation simulation = simulation(workload);
         Samples times = new Samples();
         for (int seed = 1; seed <= 2 * seeds; seed++) {
             long startNs = System.nanoTime();
@@ -71,6 +75,5 @@ final class ApplicationScenario {
         double seedMs = times.medianAfter(seeds);
         report("speed", DURATION.toMillis() / seedMs);
         report("seed", seedMs);
-        report("first", times.first());
     }
 }

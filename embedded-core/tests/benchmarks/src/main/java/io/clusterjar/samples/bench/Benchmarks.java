@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class Benchmarks {
     private static final String BEGIN = "<!-- BEGIN Benchmarks -->";
     private static final String END = "<!-- END Benchmarks -->";
+    private static final String METHODS = "embedded-core/tests/benchmarks/README.md";
     private static final int USAGE_STATUS = 2;
     private static final int FAILURE_STATUS = 1;
     private static final long SECTION_TIMEOUT_MINUTES = 45;
@@ -135,6 +136,8 @@ public final class Benchmarks {
     private void write(Section section, ChildJvms jvms, Report report) throws IOException, InterruptedException {
         switch (section) {
             case COLD -> new ColdSection(jvms, options.sizes()).write(report);
+            case TOOL -> new ToolSection(jvms, options.sizes()).write(report);
+            case FIRST -> new FirstSeedSection(jvms, options.sizes()).write(report);
             case WARM -> new WaitSections(jvms, options.sizes()).writeWarm(report);
             case CLOCK -> new WaitSections(jvms, options.sizes()).writeClock(report);
             case RESHARD -> new WaitSections(jvms, options.sizes()).writeResharding(report);
@@ -173,12 +176,23 @@ public final class Benchmarks {
             top.paragraph("**The run has finished only %d of %d sections.**"
                     .formatted(sections.size(), options.sections().size()));
         }
+        StringBuilder figures = new StringBuilder(top.markdown()).append(conditions.markdown());
+        StringBuilder methods = new StringBuilder();
+        for (Report section : sections) {
+            figures.append(section.markdown());
+            methods.append(section.methods());
+        }
+        replaceBetweenMarkers(page, figures);
+        replaceBetweenMarkers(Build.own().checkout().resolve(METHODS), methods);
+    }
+
+    private static void replaceBetweenMarkers(Path page, CharSequence text) throws IOException {
         checkPage(page);
         String old = Files.readString(page);
-        StringBuilder text = new StringBuilder(old.substring(0, old.indexOf(BEGIN) + BEGIN.length()));
-        text.append("\n\n").append(top.markdown()).append(conditions.markdown());
-        sections.forEach(section -> text.append(section.markdown()));
-        Files.writeString(page, text.append(old.substring(old.indexOf(END))));
+        Files.writeString(
+                page,
+                old.substring(0, old.indexOf(BEGIN) + BEGIN.length()) + "\n\n" + text
+                        + old.substring(old.indexOf(END)));
     }
 
     private static void stopChildren() {
@@ -198,7 +212,7 @@ public final class Benchmarks {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         report.paragraph(String.format(
                 Locale.ROOT,
-                "Unless a section states otherwise, the figures are from one run of %s, started on %s (UTC). The"
+                "The figures are from one run of %s, started on %s (UTC). The"
                         + " machine ran %s (%s) with %d cores%s and %.0f GiB of memory. The JVM was %s %s, with default"
                         + " settings. The load average was %.1f at the start.",
                 commit(),
@@ -211,9 +225,9 @@ public final class Benchmarks {
                 System.getProperty("java.vm.name"),
                 Runtime.version(),
                 system.getSystemLoadAverage()));
-        if (!options.baseline().isEmpty()) {
-            report.paragraph("The figures labelled \"" + options.baselineName() + "\" are those of another clusterjar"
-                    + " version, measured in the same run.");
+        if (options.baseline() != null) {
+            report.paragraph(
+                    "\"" + options.baselineName() + "\" is another clusterjar version, measured in the same run.");
         }
         if (options.sizes().equals(BenchmarkOptions.Sizes.QUICK)) {
             report.paragraph("**This run used `--quick`. Its figures are not representative.**");

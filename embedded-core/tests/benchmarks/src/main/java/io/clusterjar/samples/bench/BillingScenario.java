@@ -18,23 +18,29 @@ import java.util.stream.Stream;
 /** Measures the billing sample in a simulation. Runs in a child JVM that has the agent and the sample's libraries. */
 final class BillingScenario {
     static final String LABEL = "The billing sample: Tomcat, JPA, H2, Lettuce and Redisson";
+    static final String APPLICATION = "com.example.billing.BillingApplication";
     private static final int TIMEOUT_MS = 15_000;
 
     private BillingScenario() {}
 
-    /** Returns the classes and libraries of the sample, built beside the samples jar, and clusterjar-spring. */
-    static List<Path> classPath() throws IOException {
-        Path jar = ChildJvms.locate(List.of(BillingScenario.class.getName())).get(0);
-        Path target = jar.resolveSibling("../../billing/target").normalize();
+    /** Returns the classes and libraries of the sample, without the jars of clusterjar. */
+    static List<Path> classPath(Build build) throws IOException {
+        Path target = build.checkout().resolve("samples/billing/target");
         if (!Files.isDirectory(target.resolve("lib"))) {
             throw new IllegalStateException(target + " has no lib; build with -Pbenchmarks -pl samples/billing");
         }
         try (Stream<Path> libraries = Files.list(target.resolve("lib"))) {
-            List<Path> classPath = new ArrayList<>(libraries.sorted().toList());
+            List<Path> classPath =
+                    new ArrayList<>(withoutClusterjar(libraries.sorted().toList()));
             classPath.add(0, target.resolve("classes"));
-            classPath.addAll(ChildJvms.locate(List.of("io.clusterjar.spring.EmbeddedRedisCluster")));
             return classPath;
         }
+    }
+
+    static List<Path> withoutClusterjar(List<Path> jars) {
+        return jars.stream()
+                .filter(jar -> !jar.getFileName().toString().startsWith("clusterjar-"))
+                .toList();
     }
 
     /** Changes an address and reads its cached label once per second. */
@@ -68,10 +74,11 @@ final class BillingScenario {
 
     /** Takes the number of rounds. */
     public static void main(String[] args) throws ClassNotFoundException {
-        Class<?> application =
-                Class.forName("com.example.billing.BillingApplication", false, BillingScenario.class.getClassLoader());
-        ApplicationScenario.measure(
-                ApplicationWorkload.of(application).webServer(true).scenario(Requests.class),
-                Integer.parseInt(args[0]));
+        ApplicationScenario.measure(workload().scenario(Requests.class), Integer.parseInt(args[0]));
+    }
+
+    static ApplicationWorkload workload() throws ClassNotFoundException {
+        return ApplicationWorkload.of(Class.forName(APPLICATION, false, BillingScenario.class.getClassLoader()))
+                .webServer(true);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs scenarios in new JVMs. A child's class path has only the libraries that its scenario needs, so that no library
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 final class ChildJvms implements AutoCloseable {
     /** The prefix of a line in which a child reports a figure: {@code figure NAME VALUE}. */
     private static final String FIGURE = "figure ";
+
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     // A library is a list of classes, one from each of its jars.
     static final List<String> JEDIS = List.of(
@@ -47,24 +51,7 @@ final class ChildJvms implements AutoCloseable {
     static final List<String> JEDIS_MOCK = List.of("com.github.fppt.jedismock.RedisServer", "org.luaj.vm2.LuaValue");
     static final List<String> EMBEDDED_REDIS = List.of("redis.embedded.RedisServer");
 
-    private static final List<String> CLUSTERJAR = List.of(
-            "io.clusterjar.EmbeddedCluster",
-            "io.clusterjar.engine.port.net.Address",
-            "io.clusterjar.runtime.RealTimeRuntime",
-            "io.clusterjar.lua.LuaVm",
-            "io.clusterjar.junit5.RedisCluster");
-    private static final List<String> CLUSTERJAR_DEPENDENCIES =
-            List.of("org.agrona.BitUtil", "org.jctools.queues.MessagePassingQueue");
     private static final long TIMEOUT_MINUTES = 30;
-
-    /**
-     * A version of clusterjar.
-     *
-     * @param name its label in the output
-     * @param classPath its jars and their dependencies
-     * @param baseline false for the version that this class was built with
-     */
-    record Build(String name, List<Path> classPath, boolean baseline) {}
 
     /**
      * The outcome of a child that exited normally.
@@ -82,10 +69,9 @@ final class ChildJvms implements AutoCloseable {
     private final Path directory;
 
     ChildJvms(BenchmarkOptions options) throws IOException {
-        List<Path> dependencies = locate(CLUSTERJAR_DEPENDENCIES);
-        builds.add(new Build("clusterjar", concat(locate(CLUSTERJAR), dependencies), false));
-        if (!options.baseline().isEmpty()) {
-            builds.add(new Build(options.baselineName(), concat(options.baseline(), dependencies), true));
+        builds.add(Build.own());
+        if (options.baseline() != null) {
+            builds.add(new Build(options.baselineName(), options.baseline(), true));
         }
         directory = Files.createTempDirectory("clusterjar-benchmarks");
         copyScenarios();
@@ -96,6 +82,16 @@ final class ChildJvms implements AutoCloseable {
         return List.copyOf(builds);
     }
 
+    @Nullable
+    Build baseline() {
+        return builds.size() > 1 ? builds.getLast() : null;
+    }
+
+    /** Returns the header of a table whose last column is the baseline, if there is one. */
+    List<String> withBaseline(String... titles) {
+        return concat(List.of(titles), builds.stream().skip(1).map(Build::name).toList());
+    }
+
     /** Creates an empty directory, which {@link #close} deletes. */
     Path newDirectory() throws IOException {
         return Files.createTempDirectory(directory, "data");
@@ -104,7 +100,7 @@ final class ChildJvms implements AutoCloseable {
     /** Returns the command line that runs a class, with the given JVM flags. */
     List<String> command(List<Path> classPath, List<String> flags, Class<?> main, Object... args) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(JAVA);
         command.add("-Djava.io.tmpdir=" + directory);
         command.addAll(flags);
         command.add("-cp");
@@ -132,20 +128,35 @@ final class ChildJvms implements AutoCloseable {
     }
 
     private Outcome run(List<String> command, Class<?> main) throws IOException, InterruptedException {
+        return run(command, main.getName());
+    }
+
+    /** Starts a command line, which the caller must stop. */
+    Process start(List<String> command) throws IOException {
+        return builder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    }
+
+    /** The working directory is also the home of the command-line tool. */
+    private ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("CLUSTERJAR_"));
+        builder.environment().put("CLUSTERJAR_HOME", directory.toString());
+        return builder;
+    }
+
+    /** Runs a command line to completion. */
+    Outcome run(List<String> command, String name) throws IOException, InterruptedException {
         Path log = directory.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
+        ProcessBuilder builder = builder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         long startNs = System.nanoTime();
         Process process = builder.start();
         try {
             if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
-                throw new IllegalStateException(main.getName() + " timed out after " + TIMEOUT_MINUTES + " minutes");
+                throw new IllegalStateException(name + " timed out after " + TIMEOUT_MINUTES + " minutes");
             }
             double wallMs = (System.nanoTime() - startNs) / 1e6;
             if (process.exitValue() != 0) {
-                throw new IllegalStateException(main.getName() + " failed:\n" + Files.readString(log));
+                throw new IllegalStateException(name + " failed:\n" + Files.readString(log));
             }
             return new Outcome(wallMs, figures(Files.readAllLines(log)));
         } finally {

@@ -3,6 +3,7 @@ package io.clusterjar.samples.bench;
 import com.github.fppt.jedismock.RedisServer;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.junit5.RedisCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,6 +40,17 @@ final class ColdScenarios {
     private static void expect(String expected, String reply) {
         if (!expected.equals(reply)) {
             throw new IllegalStateException("Expected the reply " + expected + ", but got " + reply);
+        }
+    }
+
+    /** Starts one node and writes a key. */
+    static final class Standalone {
+        private Standalone() {}
+
+        public static void main(String[] args) {
+            try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+                write(redis.initialMaster().socketAddress().getHostString(), redis.port());
+            }
         }
     }
 

@@ -4,7 +4,6 @@ import static io.clusterjar.samples.bench.ChildJvms.concat;
 import static io.clusterjar.samples.bench.ChildJvms.locate;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ final class ColdSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Cold JVM");
-        report.paragraph("""
+        report.method("""
                 The time from launching `java` until it exits, including the shutdown of the server. Every program uses
                 a plain `Jedis` connection. 3+3 is a cluster of three masters and three replicas. The programs take
                 turns, and each figure is the median of %d runs. The ratio is to jedis-mock, with JUnit if the row uses
@@ -54,6 +53,9 @@ final class ColdSection {
         List<Program> programs = new ArrayList<>(List.of(mock));
         programs.add(plain(peerName(embeddedJars), START, embeddedJars, ColdScenarios.EmbeddedRedisPeer.class));
         for (Build build : jvms.builds()) {
+            programs.add(plain(build.name(), START, build.classPath(), ColdScenarios.Standalone.class));
+        }
+        for (Build build : jvms.builds()) {
             programs.add(plain(build.name(), "Start 3+3, `SET`", build.classPath(), ColdScenarios.FirstWrite.class));
         }
         for (Build build : jvms.builds()) {
@@ -66,7 +68,7 @@ final class ColdSection {
         return programs;
     }
 
-    /** A program can fail for want of a native binary or of the baseline's JUnit jar. It is then left out. */
+    /** A program can fail for want of a native binary. It is then left out. */
     private void measure(List<Program> programs, Report report) throws IOException, InterruptedException {
         List<Program> working = new ArrayList<>(programs);
         for (int round = 0; round < sizes.rounds(); round++) {

@@ -2,7 +2,6 @@ package io.clusterjar.samples.bench;
 
 import io.clusterjar.ServerVersion;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.Servers.Server;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ final class CpuSection {
     void writeCommands(Report report) throws IOException, InterruptedException {
         int requests = sizes.keys() / 5;
         report.heading("CPU per request");
-        report.paragraph("""
+        report.method("""
                 Microseconds of server CPU time per request, and in parentheses the ratio to the better real server.
                 Each server is a standalone process without persistence. The time is the user and system time of the
                 whole process, so it includes garbage collection and JIT compilation. The servers hold %s strings,
@@ -60,7 +59,7 @@ final class CpuSection {
     void writeEval(Report report) throws IOException, InterruptedException {
         int requests = sizes.keys() / 16;
         report.heading("CPU per script");
-        report.paragraph("""
+        report.method("""
                 Microseconds of server CPU time per `EVAL` of a loop with 200 iterations, measured like the CPU per
                 request in %d turns of %s requests. One loop runs `s=s+i`, the other `t[i]=i*2 s=s+t[i]%%7`.
                 """.formatted(ROUNDS, Report.count(requests)));
@@ -74,7 +73,7 @@ final class CpuSection {
 
     private void write(Report report, List<ServerVersion> versions, List<Workload> workloads)
             throws IOException, InterruptedException {
-        if (!Servers.isInstalled("redis-benchmark", report)) {
+        if (!Servers.isInstalled(RedisBenchmark.PROGRAM, report)) {
             return;
         }
         try (Servers servers = new Servers()) {

@@ -35,7 +35,7 @@ final class DataSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Large data sets");
-        report.paragraph(
+        report.method(
                 """
                 One run on a new standalone process with %s keys: half of them strings, the others small hashes,
                 lists, sets, sorted sets and streams. The cache has room for %s of %s keys, and four in five requests

@@ -41,7 +41,7 @@ final class DurableSection {
 
     private static void writeRates(Report report, ChildJvms.Outcome outcome) throws IOException, InterruptedException {
         String redis = Servers.nameOf(Servers.REDIS);
-        report.paragraph("""
+        report.method("""
                 `SET`s per second on a single machine with its defaults, beside a sidecar with `appendfsync always` on
                 the same disk. Each thread waits for its reply, and writes to 1,000 keys. A socket is a Jedis connection
                 over loopback TCP. Each figure is the median of alternating blocks of 200 ms, after a warm-up.

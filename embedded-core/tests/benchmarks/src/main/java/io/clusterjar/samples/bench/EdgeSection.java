@@ -12,7 +12,7 @@ import redis.clients.jedis.Jedis;
 
 /** Measures an edge application beside a Redis sidecar that also fsyncs before it replies. */
 final class EdgeSection {
-    private static final int MAX_RECOVERIES = 3;
+    private static final String EDGE = "embedded-core/edge";
     private static final double MIB = 1 << 20;
 
     private final ChildJvms jvms;
@@ -23,8 +23,7 @@ final class EdgeSection {
     EdgeSection(ChildJvms jvms, Sizes sizes) throws IOException {
         this.jvms = jvms;
         this.sizes = sizes;
-        classPath = ChildJvms.concat(
-                jvms.builds().get(0).classPath(), ChildJvms.locate(List.of("io.clusterjar.edge.EdgeRedis")));
+        classPath = jvms.builds().getFirst().classPath(EDGE);
     }
 
     void write(Report report) throws IOException, InterruptedException {
@@ -32,30 +31,40 @@ final class EdgeSection {
         if (!Servers.isInstalled(Servers.REDIS, report)) {
             return;
         }
-        report.paragraph("""
-                `EdgeRedis` with its in-process client, beside a sidecar with `appendfsync always` that Jedis reaches
-                over loopback TCP. Both use one disk, and rewrite the AOF only on request. A latency is the median of
-                the means of alternating blocks. A recovery
-                follows `kill -9` with %s string keys, and lasts from the launch of the process to the first reply. The
-                idle figures are taken with those keys after a limited wait for the JIT, and include the whole JVM.
-                """.formatted(Report.count(sizes.keys())));
+        report.method("""
+                `EdgeRedis` without JVM flags, or the tool as [deployed](../guides/edge/edge-deployment.md), beside a
+                sidecar with `appendfsync always`. `GET` uses the in-process client, and Jedis for the sidecar. The AOF
+                is rewritten only on request. The idle figures follow a limited wait for the JIT. A start lasts from the launch to
+                the first reply, and a recovery follows `kill -9` with %s string keys. Median of %d turns.
+                """.formatted(Report.count(sizes.keys()), sizes.rounds()));
         rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
         latencies();
-        try (Application application = new Application(jvms.newDirectory());
+        Path directory = jvms.newDirectory();
+        try (Application application = new Application(classPath, directory);
                 Sidecar sidecar = new Sidecar(jvms.newDirectory())) {
-            recovery("Start without keys", 0, application, sidecar);
-            BulkLoad data =
-                    new BulkLoad(sizes.keys(), i -> List.of("SET", "key:" + i, "value:" + BulkLoad.digits(i, 14)));
-            for (Store store : List.of(application, sidecar)) {
-                data.sendTo(store.port());
-            }
-            recovery("Recovery from an AOF of commands", sizes.keys(), application, sidecar);
-            rewriteAof(application.port());
-            rewriteAof(sidecar.port());
+            emptyStart(application, sidecar);
+            deployed(directory, sidecar);
             recovery("Recovery from a rewritten AOF", sizes.keys(), application, sidecar);
             idle(application, sidecar);
         }
         report.table(rows);
+    }
+
+    /** Leaves the keys in the directory and in the sidecar. */
+    private void deployed(Path directory, Sidecar sidecar) throws IOException, InterruptedException {
+        try (DeployedMachine deployed = new DeployedMachine(jvms, directory)) {
+            recovery("Start without keys, deployed", 0, deployed, sidecar);
+            BulkLoad data =
+                    new BulkLoad(sizes.keys(), i -> List.of("SET", "key:" + i, "value:" + BulkLoad.digits(i, 14)));
+            for (EdgeStore store : List.of(deployed, sidecar)) {
+                data.sendTo(store.port());
+            }
+            recovery("Recovery from an AOF of commands, deployed", sizes.keys(), deployed, sidecar);
+            rewriteAof(deployed.port());
+            rewriteAof(sidecar.port());
+            recovery("Recovery from a rewritten AOF, deployed", sizes.keys(), deployed, sidecar);
+            add("Resident memory, deployed", "%.0f MiB", residentBytes(deployed) / MIB, residentBytes(sidecar) / MIB);
+        }
     }
 
     private void latencies() throws IOException, InterruptedException {
@@ -75,20 +84,51 @@ final class EdgeSection {
         }
     }
 
-    private void recovery(String title, int keys, Store application, Store sidecar)
-            throws IOException, InterruptedException {
-        Samples applicationMs = new Samples();
-        Samples sidecarMs = new Samples();
-        for (int round = 0; round < Math.min(MAX_RECOVERIES, sizes.rounds()); round++) {
-            application.close();
-            sidecar.close();
-            recover(sidecar, keys, sidecarMs);
-            recover(application, keys, applicationMs);
+    private void emptyStart(Application application, EdgeStore sidecar) throws IOException, InterruptedException {
+        Build baseline = jvms.baseline();
+        if (baseline == null) {
+            recovery("Start without keys", 0, application, sidecar);
+        } else {
+            try (Application older = new Application(baseline.classPath(EDGE), jvms.newDirectory())) {
+                List<Samples> times = recover(0, List.of(sidecar, older, application));
+                add(
+                        "Start without keys",
+                        "%.0f ms",
+                        times.get(2).median(),
+                        times.get(0).median());
+                add(
+                        "The same with " + baseline.name(),
+                        "%.0f ms",
+                        times.get(1).median(),
+                        times.get(0).median());
+            }
         }
-        add(title, "%.0f ms", applicationMs.median(), sidecarMs.median());
+        application.close();
     }
 
-    private void recover(Store store, int expectedKeys, Samples durations) throws IOException, InterruptedException {
+    private void recovery(String title, int keys, EdgeStore application, EdgeStore sidecar)
+            throws IOException, InterruptedException {
+        List<Samples> times = recover(keys, List.of(sidecar, application));
+        add(title, "%.0f ms", times.get(1).median(), times.get(0).median());
+    }
+
+    /** Restarts the stores in turns, and leaves the first and the last running. */
+    private List<Samples> recover(int keys, List<EdgeStore> stores) throws IOException, InterruptedException {
+        List<Samples> times = stores.stream().map(_ -> new Samples()).toList();
+        for (int round = 0; round < sizes.rounds(); round++) {
+            for (int i = 0; i < stores.size(); i++) {
+                for (EdgeStore store : stores) {
+                    store.close(); // its JIT would still use a core
+                }
+                recover(stores.get(i), keys, times.get(i));
+            }
+        }
+        stores.getFirst().restart();
+        return times;
+    }
+
+    private void recover(EdgeStore store, int expectedKeys, Samples durations)
+            throws IOException, InterruptedException {
         long startNs = System.nanoTime();
         try (Jedis client = RedisProcesses.connect(store.restart())) {
             long keys = client.dbSize();
@@ -106,7 +146,7 @@ final class EdgeSection {
         }
     }
 
-    private void idle(Application application, Store sidecar) throws IOException, InterruptedException {
+    private void idle(Application application, Sidecar sidecar) throws IOException, InterruptedException {
         IdleCost idle = IdleCost.measure(application.running(), List.of(sidecar.process()), sizes);
         add(
                 idle.cpuTitle(),
@@ -118,7 +158,7 @@ final class EdgeSection {
     }
 
     /** Returns NaN on systems other than Linux. */
-    private static double residentBytes(Store store) throws IOException {
+    private static double residentBytes(EdgeStore store) throws IOException {
         Path status = Path.of("/proc", Long.toString(store.process().pid()), "status");
         if (!Files.isReadable(status)) {
             return Double.NaN;
@@ -138,28 +178,14 @@ final class EdgeSection {
                 Report.ratio(application, sidecar)));
     }
 
-    /** A process whose directory outlives it. */
-    private interface Store extends AutoCloseable {
-        /** Kills the process if it runs, starts another, and returns its port once the data is loaded. */
-        int restart() throws IOException, InterruptedException;
-
-        int port();
-
-        Process process();
-
-        long usedBytes() throws IOException;
-
-        /** Kills the process if it runs. */
-        @Override
-        void close() throws IOException;
-    }
-
-    private final class Application implements Store {
+    private final class Application implements EdgeStore {
+        private final List<Path> jars;
         private final Path directory;
         private @Nullable EdgeProcess running;
         private int port;
 
-        Application(Path directory) {
+        Application(List<Path> jars, Path directory) {
+            this.jars = jars;
             this.directory = directory;
         }
 
@@ -167,8 +193,7 @@ final class EdgeSection {
         public int restart() throws IOException {
             close();
             running = new EdgeProcess(
-                    jvms.command(
-                            classPath, List.of(), EdgeScenario.class, "serve", directory, RedisProcesses.freePort()),
+                    jvms.command(jars, List.of(), EdgeScenario.class, "serve", directory, RedisProcesses.freePort()),
                     directory.resolve("log"));
             port = (int) running.readNumber();
             return port;
@@ -188,8 +213,7 @@ final class EdgeSection {
             return running().process();
         }
 
-        @Override
-        public long usedBytes() throws IOException {
+        long usedBytes() throws IOException {
             return running().ask("heap");
         }
 
@@ -201,7 +225,7 @@ final class EdgeSection {
         }
     }
 
-    private static final class Sidecar implements Store {
+    private static final class Sidecar implements EdgeStore {
         private final Path directory;
         private @Nullable RedisProcesses running;
         private int port;
@@ -239,8 +263,7 @@ final class EdgeSection {
             return Objects.requireNonNull(running).first();
         }
 
-        @Override
-        public long usedBytes() {
+        long usedBytes() {
             try (Jedis client = RedisProcesses.connect(port)) {
                 return Servers.usedMemory(client);
             }

@@ -41,7 +41,7 @@ final class GossipSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Cluster bus");
-        report.paragraph("""
+        report.method("""
                 Microseconds of CPU time of an idle cluster per bus packet, and in parentheses the packets that a node
                 receives per second. The time includes sending, receiving and the crons, whose share is larger when
                 packets are rare. A packet describes a tenth of the nodes, and at least three. clusterjar runs every

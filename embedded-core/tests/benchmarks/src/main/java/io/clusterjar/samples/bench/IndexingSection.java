@@ -17,7 +17,7 @@ final class IndexingSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Search indexes");
-        report.paragraph("""
+        report.method("""
                 One node has %s hashes of %d words. One client changes the index and then sends a query, which waits for
                 the change. Another client sends `PING` meanwhile; its waits include garbage collection. The synonym and
                 the new field each affect one document in %d.

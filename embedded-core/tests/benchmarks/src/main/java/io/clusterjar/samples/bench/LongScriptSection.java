@@ -2,7 +2,6 @@ package io.clusterjar.samples.bench;
 
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.Servers.Server;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,7 +42,7 @@ final class LongScriptSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("First run of a long script");
-        report.paragraph("""
+        report.method("""
                 The time until the reply to an `EVAL` with %s `HSET` calls, and in parentheses the ratio to Redis. Each
                 server is a standalone process without persistence. The first run is the first script of a new process,
                 as the median of %d processes. The later runs are the median of the next %d in the last process.

@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.Servers.Server;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ final class MemorySection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Memory");
-        report.paragraph("""
+        report.method("""
                 Bytes per item with %s items: the growth of the live heap for clusterjar, and of `used_memory` for the
                 real servers. The ratio is that of clusterjar to the better real server.
                 """.formatted(Report.count(sizes.keys())));

@@ -60,7 +60,7 @@ final class QuorumSection {
         if (!Servers.isInstalled(EtcdStore.PROGRAM, report)) {
             return;
         }
-        report.paragraph("""
+        report.method("""
                 Three machines beside three etcd members, all with their defaults, on one host
                 and one disk. Each client is a thread with blocking connections:
                 Jedis to the three masters, or gRPC to etcd's leader. It picks one of 30 keys with values of 100 bytes.
@@ -75,7 +75,7 @@ final class QuorumSection {
         if (!Servers.isInstalled(EtcdStore.PROGRAM, report)) {
             return;
         }
-        report.paragraph("""
+        report.method("""
                 The measurements of "Confirmed replies", with the certificates of `clusterjar edge certificates`. Both
                 the site and etcd use mutual TLS, for their clients and between their members. The rates exclude the
                 handshakes. An outage includes them, because each attempt to write opens a new connection.

@@ -15,14 +15,16 @@ import java.util.regex.Pattern;
  * @param arguments further options, ending with {@code -t} and one built-in test, or with a request
  */
 record RedisBenchmark(int pipeline, int requests, int keys, List<String> arguments) {
+    /** This build has its own OpenSSL, so the TLS settings of the machine do not select the key exchange. */
+    static final String PROGRAM = "redis-benchmark-8.8";
+
     static final int CONNECTIONS = 50;
 
     private static final Pattern RATE = Pattern.compile("([0-9.]+) requests per second");
 
     /** Runs against a loopback port, and returns the requests per second. */
     double rate(int port) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of("redis-benchmark", "-p", "" + port, "-c", "" + CONNECTIONS, "-q"));
+        List<String> command = new ArrayList<>(List.of(PROGRAM, "-p", "" + port, "-c", "" + CONNECTIONS, "-q"));
         command.addAll(List.of("-P", "" + pipeline, "-n", "" + requests, "-r", "" + keys));
         command.addAll(arguments);
         String output = RedisProcesses.run(command.toArray(String[]::new));

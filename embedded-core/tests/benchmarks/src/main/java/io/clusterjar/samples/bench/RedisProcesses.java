@@ -50,9 +50,9 @@ final class RedisProcesses implements AutoCloseable {
      * {@code up}, that command records no requests.
      */
     int startEmbedded(String... options) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = ChildJvms.join(ChildJvms.ownClassPath());
-        return start(List.of(java, "-cp", classes, io.clusterjar.cli.Main.class.getName(), "server"), options);
+        return start(
+                List.of(ChildJvms.JAVA, "-cp", classes, io.clusterjar.cli.Main.class.getName(), "server"), options);
     }
 
     private int start(List<String> program, String... options) throws IOException {

@@ -12,6 +12,7 @@ final class Report {
     private static final String NOT_MEASURED = "n/a";
 
     private final StringBuilder markdown = new StringBuilder();
+    private final StringBuilder methods = new StringBuilder();
     private final PrintStream out;
     private String title = "";
     private boolean incomplete;
@@ -22,6 +23,11 @@ final class Report {
 
     String markdown() {
         return markdown.toString();
+    }
+
+    /** Returns the Markdown for the page of methods. */
+    String methods() {
+        return methods.toString();
     }
 
     String title() {
@@ -49,8 +55,25 @@ final class Report {
         block("## " + title);
     }
 
-    /** Adds a paragraph, wrapped at {@link #MAX_COLUMNS}. */
+    /** Describes a section. The first sentence precedes its figures, and the others go to the page of methods. */
+    void method(String text) {
+        String[] parts = text.strip().split("(?<=\\.)\\s+(?=[A-Z0-9`\"])", 2);
+        paragraph(parts[0]);
+        if (parts.length > 1) {
+            methods.append("### ")
+                    .append(title)
+                    .append("\n\n")
+                    .append(wrap(parts[1]))
+                    .append("\n\n");
+            out.print(wrap(parts[1]) + "\n\n");
+        }
+    }
+
     void paragraph(String text) {
+        block(wrap(text));
+    }
+
+    private static String wrap(String text) {
         StringBuilder wrapped = new StringBuilder();
         int lineStart = 0;
         for (String word : text.strip().split("\\s+", -1)) {
@@ -61,7 +84,7 @@ final class Report {
             }
             wrapped.append(word);
         }
-        block(wrapped.toString());
+        return wrapped.toString();
     }
 
     /** Adds a table whose first row is the header. */

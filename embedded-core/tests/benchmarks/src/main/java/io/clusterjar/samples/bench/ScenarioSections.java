@@ -1,6 +1,5 @@
 package io.clusterjar.samples.bench;
 
-import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ final class ScenarioSections {
 
     void writeInProcess(Report report) throws IOException, InterruptedException {
         report.heading("In the test's JVM");
-        report.paragraph("""
+        report.method("""
                 The initial data are the %s keys of "Large data sets", as an RDB file. The slowest command is
                 measured in CPU time, while as many keys are added, overwritten and deleted. The control API is polled
                 four times per second, as by the console, while one client sends pipelines of 16 requests.
@@ -37,13 +36,13 @@ final class ScenarioSections {
 
     void writeVirtualTime(Report report) throws IOException, InterruptedException {
         report.heading("Virtual time");
-        report.paragraph("Medians after a warm-up, for a 3+3 cluster on one thread.");
+        report.method("Medians after a warm-up, for a 3+3 cluster on one thread.");
         write(report, List.of(), VirtualTimeScenario.class);
     }
 
     void writeApplications(Report report) throws IOException, InterruptedException {
         report.heading("Simulated applications");
-        report.paragraph(
+        report.method(
                 """
                 One instance sends a `SET` and a `GET` in each simulated second to a 3+3 cluster, under %d minutes of
                 the standard fault mix. A seed includes the start of the application and the cluster's recovery. Each
@@ -51,32 +50,27 @@ final class ScenarioSections {
                 median. The billing sample instead receives two HTTP requests per second, for a transaction and a
                 cached read.
                 """.formatted(ApplicationScenario.DURATION.toMinutes(), ApplicationScenario.seeds(sizes.rounds())));
-        Path agent =
-                ChildJvms.locate(List.of(ApplicationWorkload.class.getName())).get(0);
-        List<String> flags = List.of("-javaagent:" + agent);
+        Build own = jvms.builds().getFirst();
+        List<String> flags = List.of("-javaagent:" + own.jar(FirstSeedSection.AGENT));
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("Stack", "Simulated seconds per second", "Time per seed", "First seed of a JVM"));
+        rows.add(List.of("Stack", "Simulated seconds per second", "Time per seed"));
         for (ApplicationScenario.Stack stack : ApplicationScenario.Stack.values()) {
             rows.add(speeds(
                     stack.label(), jvms.runWithAllLibraries(flags, ApplicationScenario.class, stack, sizes.rounds())));
         }
-        List<Path> billing = ChildJvms.concat(jvms.builds().get(0).classPath(), BillingScenario.classPath());
+        List<Path> billing = ChildJvms.concat(own.classPath("embedded-spring"), BillingScenario.classPath(own));
         rows.add(speeds(
                 BillingScenario.LABEL, jvms.runWithFlags(billing, flags, BillingScenario.class, sizes.rounds())));
         report.table(rows);
     }
 
     private static List<String> speeds(String stack, ChildJvms.Outcome outcome) {
-        return List.of(
-                stack,
-                Report.rounded(outcome.figure("speed")),
-                Report.time(outcome.figure("seed")),
-                Report.time(outcome.figure("first")));
+        return List.of(stack, Report.rounded(outcome.figure("speed")), Report.time(outcome.figure("seed")));
     }
 
     void writeChronicle(Report report) throws IOException, InterruptedException {
         report.heading("Chronicle storage");
-        report.paragraph("""
+        report.method("""
                 %s values of %d bytes in a heap of 512 MB, with one in-process client and `appendfsync everysec`. The
                 `GET` rate and the start times are medians after a warm-up.
                 """.formatted(Report.count(sizes.keys()), ChronicleScenario.VALUE_BYTES));
@@ -87,7 +81,7 @@ final class ScenarioSections {
         int large = SearchScenario.documents(sizes.keys());
         int small = large / 10;
         report.heading("Search");
-        report.paragraph("""
+        report.method("""
                 Microseconds per command of an in-process client, on one node. A document has %d words, a tag and a
                 number. A rare word and the narrow range match %d documents in both sizes. A search returns ten.
                 """.formatted(SearchScenario.WORDS_PER_DOCUMENT, SearchScenario.MATCHES));

@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.ServerVersion;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -47,9 +47,9 @@ final class SiteSection {
         if (!Servers.isInstalled(Servers.REDIS, report) || !Servers.isInstalled("redis-cli", report)) {
             return;
         }
-        report.paragraph("""
-                Three machines with their defaults beside nine real servers with `appendfsync always`, all on one host
-                and one disk, with one key and a node timeout of 5 s. A real machine is a master and one replica of each
+        report.method("""
+                Three machines with their defaults beside nine real servers with `appendfsync always`. All share
+                one host and one disk, and have one key and a node timeout of 5 s. A real machine is a master and one replica of each
                 other master. The idle figures are those of one machine after a limited wait for the JIT, and the
                 traffic is its TCP payload to the others. A confirmed `SET` uses `edge.client()` on the master's machine,
                 or is pipelined with `WAITAOF 1 1`. The fourth machine is running when `addMachine` begins. For the real

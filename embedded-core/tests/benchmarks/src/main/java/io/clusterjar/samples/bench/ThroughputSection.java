@@ -53,12 +53,12 @@ final class ThroughputSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Throughput");
-        report.paragraph("""
+        report.method("""
                 Requests per second of `redis-benchmark -c 50`, relative to the reference. Higher is better. The two
                 servers take turns after a warm-up, and each figure is the median ratio of %d turns. A turn includes its
                 50 connects, so the turns of `SET` over TLS are %d times as long.
                 """.formatted(sizes.rounds(), TLS_TURN_FACTOR));
-        if (!Servers.isInstalled("redis-benchmark", report) || !Servers.isInstalled(Servers.REDIS, report)) {
+        if (!Servers.isInstalled(RedisBenchmark.PROGRAM, report) || !Servers.isInstalled(Servers.REDIS, report)) {
             return;
         }
         rows.add(List.of("Workload", "Reference", "`-P 1`", "`-P " + PIPELINE + "`"));

@@ -57,7 +57,7 @@ final class VectorSetSection {
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Vector sets");
-        report.paragraph("""
+        report.method("""
                 The time of one command with vectors of %d dimensions and default options, as the median of the second
                 half of a run. The servers are standalone processes, and take turns with pipelines of %d commands. Each
                 vector is a random mix of %d directions, plus noise. Exact search is `TRUTH`.

@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.ChildJvms.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ final class WaitSections {
 
     void writeWarm(Report report) throws IOException, InterruptedException {
         report.heading("Warm JVM");
-        report.paragraph("""
+        report.method("""
                 Medians after a warm-up, for a 3+3 cluster. A failover is fast-forwarded through the 15 s node timeout,
                 and ends with the first write to the new master.""");
         List<Outcome> outcomes = run("warm", _ -> List.of());
@@ -50,7 +49,7 @@ final class WaitSections {
 
     void writeClock(Report report) throws IOException, InterruptedException {
         report.heading("Clock jumps");
-        report.paragraph("""
+        report.method("""
                 The time of `clock().advance(..)` on a new, healthy deployment in a warm JVM. Each figure is the median
                 of %d runs, or of as many as start within 2 s. A year is measured only if a day takes at most 1 s%s.
                 """.formatted(
@@ -99,7 +98,7 @@ final class WaitSections {
 
     void writeResharding(Report report) throws IOException, InterruptedException {
         report.heading("Resharding");
-        report.paragraph("The time of `addMaster()` and `rebalance()` on a 3+3 cluster with %s keys."
+        report.method("The time of `addMaster()` and `rebalance()` on a 3+3 cluster with %s keys."
                 .formatted(Report.count(sizes.reshardedKeys())));
         List<Outcome> outcomes = run("reshard", _ -> List.of(sizes.reshardedKeys()));
         report.table(List.of(
@@ -110,7 +109,7 @@ final class WaitSections {
 
     void writeSweep(Report report) throws IOException, InterruptedException {
         report.heading("Simulation sweep");
-        report.paragraph("""
+        report.method("""
                 One sweep in a new JVM: %d seeds of 5 minutes on a 3+3 cluster, with the standard fault mix, all
                 invariants and the default parallelism.""".formatted(sizes.seeds()));
         List<Outcome> outcomes = run("sweep", _ -> List.of(sizes.seeds()));
