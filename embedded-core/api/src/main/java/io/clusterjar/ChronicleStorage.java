@@ -23,6 +23,10 @@ import java.util.Objects;
  * Otherwise the start fails before it touches a file, with a message that names what is missing. When both disk and
  * heap are full, writes fail with {@code OOM} errors.
  *
+ * <p>To keep repeated writes fast, each database leaves one value that is larger than {@code onHeap} on the heap: the
+ * last one that was changed, if it has at least 256 KB. It returns to the file after 10 seconds without a write. With
+ * an {@code onHeap} of 64 MB, writes to a hash of 100 MB and reads of another of 80 MB therefore need 244 MB.
+ *
  * <p>Instances are immutable and thread-safe.
  *
  * <p>Strings of up to 4 KB are read directly from the file. After a start, the first {@code INFO memory} or

@@ -1,6 +1,6 @@
 /**
  * What only the nodes of edge machines do. Each job has a subpackage. This package connects them to a node, and guards
- * the administrative commands. {@code docs/concepts/site-protocol.md} has the argument.
+ * the administrative commands. {@code SITE-PROTOCOL.md} has the argument.
  */
 @NullMarked
 package io.clusterjar.engine.site;

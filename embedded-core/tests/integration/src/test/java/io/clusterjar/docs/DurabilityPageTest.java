@@ -7,7 +7,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedRedis;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippet of {@code docs/concepts/storage.md}. */
+/** Checks the guarantee of {@code appendfsync always} in {@code docs/concepts/storage.md}. */
 class DurabilityPageTest {
     @Test
     void shouldKeepAcknowledgedWriteAfterPowerLoss() {
