@@ -133,7 +133,7 @@ final class ChildJvms implements AutoCloseable {
 
     /** Starts a command line, which the caller must stop. */
     Process start(List<String> command) throws IOException {
-        return builder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        return builder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }
 
     /** The working directory is also the home of the command-line tool. */

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Measures calls of the command-line tool, without flags and with the class data archive of the manual. */
 final class ToolSection {
-    private static final List<String> COMMANDS = List.of("status", "exec GET cart", "--help");
+    private static final List<String> COMMANDS = List.of("status", "exec node-1 PING", "--help");
     private static final int RUNS_PER_ROUND = 2;
 
     private final ChildJvms jvms;
