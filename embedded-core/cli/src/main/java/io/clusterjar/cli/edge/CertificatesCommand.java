@@ -18,12 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -87,11 +85,7 @@ final class CertificatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        for (OptionSpec option : Objects.requireNonNull(spec.parent()).options()) {
-            if (!option.originalStringValues().isEmpty()) {
-                throw new UsageException(option.longestName() + " does not apply to " + spec.name());
-            }
-        }
+        EdgeFlags.rejectThoseOfTheMachine(spec);
         if (days < MIN_DAYS || days > MAX_DAYS) {
             throw new UsageException("--days=" + days + " is not within " + MIN_DAYS + " to " + MAX_DAYS);
         }

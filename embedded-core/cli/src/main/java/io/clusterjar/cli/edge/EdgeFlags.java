@@ -1,11 +1,13 @@
 package io.clusterjar.cli.edge;
 
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
 import io.clusterjar.edge.internal.remote.RemoteMachine;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -38,6 +40,15 @@ final class EdgeFlags {
             case WORDS -> "A,B";
             case PARAMETERS -> "NAME=VALUE";
         };
+    }
+
+    /** Throws if the command line has a flag of {@code edge} itself before this subcommand. */
+    static void rejectThoseOfTheMachine(CommandSpec spec) {
+        for (OptionSpec option : Objects.requireNonNull(spec.parent()).options()) {
+            if (!option.originalStringValues().isEmpty()) {
+                throw new UsageException(option.longestName() + " does not apply to " + spec.name());
+            }
+        }
     }
 
     /** Calls the machine that the flags of a subcommand name, and converts the failures to those of a command. */

@@ -11,7 +11,6 @@ import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeOptions;
 import io.clusterjar.edge.internal.remote.Removal;
 import java.io.UncheckedIOException;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -140,11 +139,7 @@ final class MachineCommand implements Callable<Integer> {
 
     /** Runs an operation on the member that the flags name, and converts its failures to those of a command. */
     static <T> T withMember(CommandSpec spec, Context context, Function<Upstream, T> operation) {
-        for (OptionSpec option : Objects.requireNonNull(spec.parent()).options()) {
-            if (!option.originalStringValues().isEmpty()) {
-                throw new UsageException(option.longestName() + " does not apply to " + spec.name());
-            }
-        }
+        EdgeFlags.rejectThoseOfTheMachine(spec);
         try {
             return operation.apply(
                     EdgeFlags.read(spec, EdgeOptions.MEMBER, context).member());

@@ -43,17 +43,20 @@ final class WarmUpCommand implements Callable<Integer> {
     private static final int STRINGS_PER_COLLECTION = 20;
 
     private final Context context;
+    private final CommandSpec spec;
 
     private WarmUpCommand(Context context) {
         this.context = context;
+        spec = CommandSpec.forAnnotatedObject(this);
     }
 
     static void addTo(CommandSpec edge, Context context) {
-        edge.addSubcommand("warm-up", CommandSpec.forAnnotatedObject(new WarmUpCommand(context)));
+        edge.addSubcommand("warm-up", new WarmUpCommand(context).spec);
     }
 
     @Override
     public Integer call() {
+        EdgeFlags.rejectThoseOfTheMachine(spec);
         try {
             Path directory = Files.createTempDirectory("clusterjar-warm-up");
             try {

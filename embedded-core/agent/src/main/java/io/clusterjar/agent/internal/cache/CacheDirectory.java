@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterjar.agent.internal.rewrite.Rewriter;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.BuildDirectory;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -92,11 +95,14 @@ public final class CacheDirectory {
         Path file = directory == null ? null : directory.resolve(name);
         try {
             if (file != null && Files.isRegularFile(file) && Files.size(file) <= HEADER_BYTES + MAX_CONTENT_BYTES) {
-                ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+                ByteBuffer bytes;
+                // A channel would leave the thread a direct buffer of the file's size.
+                try (InputStream in = new FileInputStream(file.toFile())) {
+                    bytes = ByteBuffer.wrap(in.readAllBytes());
+                }
                 if (bytes.remaining() >= HEADER_BYTES && bytes.getLong() == key && bytes.getInt() == checksum(bytes)) {
                     return bytes;
                 }
-                LOG.log(Level.DEBUG, "Ignoring the outdated or damaged file " + file);
             }
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Cannot read " + file, e);
@@ -114,7 +120,7 @@ public final class CacheDirectory {
         try {
             Files.createDirectories(directory);
             try {
-                try (OutputStream out = Files.newOutputStream(temporary)) {
+                try (OutputStream out = new FileOutputStream(temporary.toFile())) {
                     out.write(ByteBuffer.allocate(HEADER_BYTES)
                             .putLong(key)
                             .putInt(checksum(content))

@@ -151,7 +151,7 @@ final class ClassFiles {
         if (origin == Origin.JDK) {
             return new Entry(url, origin, nowhere, 0, null);
         }
-        if (url.getProtocol().equals("jar") && url.openConnection() instanceof JarURLConnection connection) {
+        if (url.openConnection() instanceof JarURLConnection connection) {
             // The jar's directory has the checksum, so a class in the cache is never inflated.
             connection.setUseCaches(true); // otherwise the jar would stay open once for each class
             JarEntry file = connection.getJarEntry();

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class FirstSeedSection {
     static final String AGENT = "embedded-core/agent";
     private static final int MAX_ROUNDS = 3;
+    private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
 
     private final ChildJvms jvms;
     private final int rounds;
@@ -36,7 +37,7 @@ final class FirstSeedSection {
         report.heading("First seed");
         report.method("""
                 A new JVM runs one seed of a [simulated application](#simulated-applications). The failing seed includes
-                its confirming run. The edit changes the application's class. Median of %d turns.
+                its confirming run. The edit changes the application's class. Median of %d turns, or one turn of the billing sample.
                 """.formatted(rounds));
         Build own = jvms.builds().getFirst();
         List<Path> libraries;
@@ -44,7 +45,7 @@ final class FirstSeedSection {
             libraries = BillingScenario.withoutClusterjar(jars.sorted().toList());
         }
         report.table(List.of(
-                jvms.withBaseline("Application", "Clean build", "After an edit"),
+                jvms.withBaseline("Application", "Clean build", "After an edit", "Also with `" + QUICK_JIT + "`"),
                 row("Spring Boot with Lettuce, passing", libraries, false),
                 row("The billing sample, failing", BillingScenario.classPath(own), true)));
     }
@@ -64,16 +65,21 @@ final class FirstSeedSection {
         return ChildJvms.concat(
                 List.of(title),
                 Turns.cells(
-                        rounds,
-                        List.of(clean, edited),
+                        billing ? 1 : rounds,
+                        List.of(clean, edited, () -> run(own, libraries, billing, QUICK_JIT)),
                         baseline == null ? null : () -> run(baseline, libraries, billing)));
     }
 
-    private double run(Build build, List<Path> libraries, boolean billing) throws IOException, InterruptedException {
+    private double run(Build build, List<Path> libraries, boolean billing, String... flags)
+            throws IOException, InterruptedException {
         List<Path> classPath = new ArrayList<>(List.of(Objects.requireNonNull(classes)));
         classPath.addAll(build.classPath("embedded-spring"));
         classPath.addAll(libraries);
-        return jvms.runWithFlags(classPath, List.of("-javaagent:" + build.jar(AGENT)), FirstSeedScenario.class, billing)
+        return jvms.runWithFlags(
+                        classPath,
+                        ChildJvms.concat(List.of("-javaagent:" + build.jar(AGENT)), List.of(flags)),
+                        FirstSeedScenario.class,
+                        billing)
                 .wallMs();
     }
 
