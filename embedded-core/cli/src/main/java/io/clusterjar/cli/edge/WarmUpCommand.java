@@ -66,7 +66,8 @@ final class WarmUpCommand implements Callable<Integer> {
                 delete(directory);
             }
         } catch (IOException | UncheckedIOException | ClusterjarException e) {
-            throw new CommandException("the warm-up failed: " + e, e);
+            String temporary = System.getProperty("java.io.tmpdir");
+            throw new CommandException("the warm-up, which needs 64 MB in " + temporary + ", failed: " + e, e);
         }
         context.out().println("Started and recovered a temporary machine.");
         return ExitCode.OK;

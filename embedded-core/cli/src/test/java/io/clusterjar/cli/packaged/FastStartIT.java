@@ -9,8 +9,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +40,7 @@ class FastStartIT {
         assertThat(version).matches("clusterjar \\S+\\n");
 
         shell("sh clusterjar edge warm-up");
-        Path cache = onlyCache();
+        Path cache = directory.resolve("clusterjar.aot");
         assertThat(classLog("sh clusterjar --version")).contains("io.clusterjar.cli.Main" + CACHED);
 
         flipByte(cache);
@@ -56,12 +54,26 @@ class FastStartIT {
     }
 
     @Test
+    void shouldFailTheWarmUpWhenItCreatesNoCache() throws Exception {
+        Files.copy(Repository.ROOT.resolve("samples/edge-deployment/clusterjar"), directory.resolve("clusterjar"));
+        Path java = Files.createDirectories(directory.resolve("runtime/bin")).resolve("java");
+        // As on a read-only disk, the training run succeeds without a cache.
+        Files.writeString(
+                java, "#!/bin/sh\ncase \"$*\" in *warm-up) exit 0;; esac\nexec '" + Programs.JAVA + "' \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+
+        assertThat(shell("sh clusterjar edge warm-up; echo status=$?"))
+                .contains("no AOT cache was created", "status=1");
+    }
+
+    @Test
     void shouldUseTheArchiveOfTheToolOnlyWhileItIsValid() throws Exception {
         String page = Files.readString(Repository.ROOT.resolve("docs/guides/tests/command-line.md"));
         String section = page.substring(page.indexOf("## Call the tool from scripts"));
-        String[] blocks = section.split("```(sh)?\\n", -1);
+        String[] blocks = section.split("```(bash)?\\n", -1);
         shell("set -e\n" + blocks[1].replace(" up -- ", " up --port 0 -- "));
-        String help = blocks[3].strip().replaceFirst("status$", "--help");
+        String elsewhere = blocks[1].lines().findFirst().orElseThrow() + "; cd /; ";
+        String help = elsewhere + blocks[3].strip().replaceFirst("status$", "--help");
         String expected = shell("java -jar clusterjar.jar --help");
 
         assertThat(shell(help)).isEqualTo(expected);
@@ -73,7 +85,7 @@ class FastStartIT {
     }
 
     private String classLog(String command) throws Exception {
-        return shell("JAVA_TOOL_OPTIONS=-Xlog:class+load " + command);
+        return shell("export JAVA_TOOL_OPTIONS=-Xlog:class+load; " + command);
     }
 
     private String shell(String script) throws Exception {
@@ -85,21 +97,13 @@ class FastStartIT {
         return Programs.run(builder, home);
     }
 
-    private Path onlyCache() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            List<Path> caches =
-                    files.filter(file -> file.toString().endsWith(".aot")).toList();
-            assertThat(caches).hasSize(1);
-            return caches.getFirst();
-        }
-    }
-
+    /** The JVM does not start if the objects at the end of a cache are damaged. */
     private static void flipByte(Path file) throws IOException {
         assertThat(file.toFile().setWritable(true)).isTrue();
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
-            bytes.seek(bytes.length() / 4);
+            bytes.seek(bytes.length() / 100 * 99);
             int value = bytes.read();
-            bytes.seek(bytes.length() / 4);
+            bytes.seek(bytes.length() / 100 * 99);
             bytes.write(~value);
         }
     }
