@@ -30,7 +30,7 @@ final class ToolSection {
         Build baseline = jvms.baseline();
         Path directory = jvms.newDirectory();
         String archive = "-XX:SharedArchiveFile=" + directory.resolve("clusterjar.jsa");
-        List<String> flags = List.of(archive, "-XX:TieredStopAtLevel=1");
+        List<String> flags = List.of(archive, "-XX:TieredStopAtLevel=1", "-XX:+VerifySharedSpaces");
         List<List<String>> rows =
                 new ArrayList<>(List.of(jvms.withBaseline("Command", "No flags", "With the archive")));
         Process deployment = jvms.start(command(own, List.of(), "up --port 0 --json"));
