@@ -5,7 +5,9 @@ import java.lang.ref.WeakReference;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The heap budget of the nodes in one real-time runtime. Thread-safe.
@@ -108,7 +110,7 @@ final class HeapBudget {
             long endNs = System.nanoTime();
             nextCollectionNs = endNs + (endNs - beginNs) * GC_PAUSE_FACTOR;
             if (mayBeOldGarbage) {
-                awaitOldCollection(maxBytes);
+                awaitOldCollection(maxBytes, beginNs);
             }
             usedWhenCollected = usedBytes();
             grantedSince = 0;
@@ -120,17 +122,33 @@ final class HeapBudget {
      * Waits until at most {@code maxBytes} are in use. Data that has just been deleted is in the old generation, which G1
      * frees only after a concurrent marking and further collections. Its replacement would be refused meanwhile.
      */
-    private void awaitOldCollection(long maxBytes) {
-        long endNs = System.nanoTime() + OLD_GARBAGE_WAIT_NS;
-        while (usedBytes() > maxBytes) {
-            if (System.nanoTime() - endNs >= 0) {
-                bytesUntilOldGarbage = jvm.maxMemory() / 2;
-                nextOldGarbageWaitNs = System.nanoTime() + OLD_GARBAGE_COOLDOWN_NS;
-                return;
-            }
+    private void awaitOldCollection(long maxBytes, long beginNs) {
+        Runnable step = () -> {
             LockSupport.parkNanos(MARKING_PAUSE_NS);
             collect();
+        };
+        if (!repeatUntil(() -> usedBytes() <= maxBytes, step, System::nanoTime, beginNs)) {
+            bytesUntilOldGarbage = jvm.maxMemory() / 2;
+            nextOldGarbageWaitNs = System.nanoTime() + OLD_GARBAGE_COOLDOWN_NS;
         }
+    }
+
+    /**
+     * Repeats the collection that began at {@code beginNs}, and returns true once {@code done} holds. None starts that
+     * would outlast the wait, because each one of the serial collector can stop the JVM for a second.
+     */
+    static boolean repeatUntil(BooleanSupplier done, Runnable collection, LongSupplier clockNs, long beginNs) {
+        long endNs = beginNs + OLD_GARBAGE_WAIT_NS;
+        long lastBeginNs = beginNs;
+        while (!done.getAsBoolean()) {
+            long nowNs = clockNs.getAsLong();
+            if (nowNs - lastBeginNs >= endNs - nowNs) {
+                return false;
+            }
+            lastBeginNs = nowNs;
+            collection.run();
+        }
+        return true;
     }
 
     /** Forces a collection. If {@link System#gc()} is avoided or disabled, allocates garbage until one occurs. */
