@@ -16,6 +16,10 @@ final class Elements {
 
     private int size;
 
+    /** Only keeps the JIT from removing the reads of {@link Vector#preload}. */
+    @SuppressWarnings("UnusedVariable")
+    private int preloaded;
+
     int size() {
         return size;
     }
@@ -30,7 +34,13 @@ final class Elements {
 
     /** Stores the distances to the elements from an index on, as far as both the array and the elements reach. */
     void distances(Vector.Probe query, int from, float[] distances) {
-        query.distancesTo(vectors, from, Math.min(distances.length, size - from), distances);
+        int count = Math.min(distances.length, size - from);
+        int any = 0;
+        for (int i = 0; i < count; i++) {
+            any |= vectors[from + i].preload();
+        }
+        preloaded = any;
+        query.distancesTo(vectors, from, count, distances);
     }
 
     List<Element> asList() {

@@ -108,17 +108,22 @@ final class SimilaritySearch {
         Elements elements = set.elements();
         Nearest nearest = new Nearest(wanted);
         float[] distances = new float[SCAN_BATCH];
-        for (int index = 0; index < elements.size(); index++) {
-            if (index % SCAN_BATCH == 0) {
-                elements.distances(query, index, distances);
-            }
-            float distance = distances[index % SCAN_BATCH];
-            long rank = Neighbor.rank(index, distance);
-            if (!exceedsEpsilon(distance) && !nearest.excludes(rank) && matches(elements, index)) {
+        for (int from = 0; from < elements.size(); from += SCAN_BATCH) {
+            elements.distances(query, from, distances);
+            offer(elements, from, distances, nearest);
+        }
+        return nearest.sorted(elements);
+    }
+
+    /** Ranks one batch. The JIT keeps this method's code when {@link #scan} meets another quantization. */
+    private void offer(Elements elements, int from, float[] distances, Nearest nearest) {
+        int batch = Math.min(distances.length, elements.size() - from);
+        for (int i = 0; i < batch; i++) {
+            long rank = Neighbor.rank(from + i, distances[i]);
+            if (!nearest.excludes(rank) && !exceedsEpsilon(distances[i]) && matches(elements, from + i)) {
                 nearest.add(rank);
             }
         }
-        return nearest.sorted(elements);
     }
 
     private List<Neighbor> searchGraph(VectorSet set, Vector.Probe query, int wanted) {
