@@ -42,6 +42,7 @@ abstract class BucketTable {
 
     private static final int MAX_SAMPLES = 2000;
     private static final int MAX_CHAIN_LENGTH = 49;
+    private static final int[] NO_ENTRIES = {};
     private static final long LOW_BITS = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
     private static final long LOWER_HALF = 0xffffffffL;
@@ -57,7 +58,9 @@ abstract class BucketTable {
     private int freeOverflow;
     private int size;
     private int resizePauses;
-    private int[] loaded = {};
+    private int[] loaded = NO_ENTRIES;
+    /** The reusable copy of {@link #loaded} that a visitor receives. */
+    private int[] visited = NO_ENTRIES;
 
     /** Creates an empty table whose buckets have 10 or 12 cells. The order of entries is the same with both. */
     BucketTable(int cells) {
@@ -440,13 +443,15 @@ abstract class BucketTable {
         try {
             int count = read(bucket);
             prefetchEntries(loaded, count);
-            int[] entries = Arrays.copyOf(loaded, count);
-            for (int position : entries) {
-                if (!visitor.test(position)) {
-                    return false;
-                }
+            int[] entries = visited.length < count ? new int[loaded.length] : visited;
+            visited = NO_ENTRIES; // the visitor can start another scan
+            System.arraycopy(loaded, 0, entries, 0, count);
+            int accepted = 0;
+            while (accepted < count && visitor.test(entries[accepted])) {
+                accepted++;
             }
-            return true;
+            visited = entries;
+            return accepted == count;
         } finally {
             resizePauses--;
         }

@@ -215,8 +215,17 @@ public final class Database {
 
     /** Adds a key that does not exist yet. */
     public KeyEntry add(byte[] buffer, int offset, int length, Value value) {
+        return add(buffer, offset, length, value, false);
+    }
+
+    /** Adds a key that does not exist yet. The caller must not use the value afterwards. */
+    public KeyEntry load(byte[] key, Value value) {
+        return add(key, 0, key.length, value, true);
+    }
+
+    private KeyEntry add(byte[] buffer, int offset, int length, Value value, boolean complete) {
         KeyReferences.beforeStore(value, buffer, offset, length);
-        int position = keys.add(buffer, offset, length, value);
+        int position = keys.add(buffer, offset, length, value, complete);
         KeyEntry entry = new KeyEntry(this).bind(this, position, buffer, offset, length);
         if (value instanceof HashValue) {
             indexFieldTtls(entry, value);

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.store;
 
+import io.clusterjar.engine.profile.RdbDialect;
+
 /**
  * How a {@link KeyTable} entry stores its value. The kind occupies the low four bits of the entry's flags:
  *
@@ -13,6 +15,7 @@ package io.clusterjar.engine.store;
  */
 final class EntryKind {
     static final int MASK = 0x0F;
+    static final int NO_RDB_TYPE = -1;
 
     /** An 8-byte off-heap handle with the ordinal of the {@link ValueType} in its highest four bits. */
     static final int OFF_HEAP = 0;
@@ -50,6 +53,17 @@ final class EntryKind {
             case HASH -> ValueType.HASH;
             case SORTED_SET -> ValueType.ZSET;
             default -> throw notInline(kind);
+        };
+    }
+
+    /** Returns the {@link RdbType} whose value is the entry's inline collection as one string, or {@link #NO_RDB_TYPE}. */
+    static int rdbType(int kind, RdbDialect dialect) {
+        return switch (kind) {
+            case INTEGER_SET -> RdbType.SET_INTSET;
+            case SET -> dialect.hasListpackSets() ? RdbType.SET_LISTPACK : NO_RDB_TYPE;
+            case HASH -> RdbType.HASH_LISTPACK;
+            case SORTED_SET -> RdbType.ZSET_LISTPACK;
+            default -> NO_RDB_TYPE;
         };
     }
 

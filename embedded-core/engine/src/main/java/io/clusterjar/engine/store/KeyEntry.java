@@ -1,6 +1,7 @@
 package io.clusterjar.engine.store;
 
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,19 @@ public final class KeyEntry {
     /** Writes the key without copying it. */
     public void writeKey(RdbEncoder out) {
         out.string(key, offset, length);
+    }
+
+    /** Writes the RDB type, the key and the value, and returns true, if the value is a collection that needs no decoding. */
+    public boolean writeIfInline(RdbDialect dialect, RdbEncoder out) {
+        KeyTable table = keys();
+        int type = EntryKind.rdbType(table.kind(position), dialect);
+        if (type == EntryKind.NO_RDB_TYPE) {
+            return false;
+        }
+        out.raw(type);
+        writeKey(out);
+        out.string(table.page(position), table.packedOffset(position), table.packedBytes(position));
+        return true;
     }
 
     private KeyTable keys() {

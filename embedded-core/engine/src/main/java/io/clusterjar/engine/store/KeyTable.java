@@ -107,9 +107,14 @@ class KeyTable extends ExpiringKeyTable {
         return value;
     }
 
-    /** Adds a key that does not exist yet and returns its position. */
-    int add(byte[] buffer, int offset, int length, Value newValue) {
+    /**
+     * Adds a key that does not exist yet and returns its position.
+     *
+     * @param complete true if the caller no longer uses the value, so that a small collection is inlined at once
+     */
+    int add(byte[] buffer, int offset, int length, Value newValue, boolean complete) {
         Value value = newValue.isInPage() ? newValue.copy() : newValue; // the new entry may overwrite the value's page
+        Slice packed = complete ? inlineBytes(value) : null;
         int position;
         if (value instanceof StringValue text && text.isInteger()) {
             position = add(buffer, offset, length, Long.BYTES);
@@ -117,8 +122,11 @@ class KeyTable extends ExpiringKeyTable {
         } else if (value instanceof StringValue text && isShort(text)) {
             position = add(buffer, offset, length, InlineBytes.encodedSize(text.lengthBytes()));
             write(position, text.buffer(), text.offset(), text.lengthBytes());
+        } else if (packed != null) {
+            position = add(buffer, offset, length, InlineBytes.encodedSize(packed.length()));
+            write(position, packed, value.packedKind());
         } else {
-            position = addObject(buffer, offset, length, register(value));
+            position = addObject(buffer, offset, length, complete ? objects.add(detached(value)) : register(value));
         }
         onAdded(position, buffer, offset, length);
         mark(position);
@@ -223,22 +231,27 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     private void inline(int id, Value value) {
-        Slice packed = value.packed();
+        Slice packed = inlineBytes(value);
         int position = objects.owner(id);
-        if (packed == null || packed.length() > MAX_PACKED_BYTES) {
+        if (packed == null) {
             resize(position, Integer.BYTES, hasTtl(position));
             return;
         }
         position = resize(position, InlineBytes.encodedSize(packed.length()), hasTtl(position));
         onObjectChanged(id);
         objects.remove(id);
-        write(position, packed.buffer(), packed.offset(), packed.length());
-        kind(position, value.packedKind());
+        write(position, packed, value.packedKind());
         footprint.replace(0, inlineRedisBytes(position));
         onInlined(position);
     }
 
-    private int kind(int position) {
+    /** Returns the bytes of a collection that can be stored in its entry, or else null. */
+    private static @Nullable Slice inlineBytes(Value value) {
+        Slice packed = value.packed();
+        return packed == null || packed.length() > MAX_PACKED_BYTES ? null : packed;
+    }
+
+    final int kind(int position) {
         return flags(position) & EntryKind.MASK;
     }
 
@@ -261,6 +274,11 @@ class KeyTable extends ExpiringKeyTable {
     private void write(int position, byte[] source, int offset, int length) {
         kind(position, TEXT);
         InlineBytes.write(page(position), valueOffset(position), source, offset, length);
+    }
+
+    private void write(int position, Slice packed, int kind) {
+        write(position, packed.buffer(), packed.offset(), packed.length());
+        kind(position, kind);
     }
 
     private void write(int position, int id) {

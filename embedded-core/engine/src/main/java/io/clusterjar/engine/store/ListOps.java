@@ -14,9 +14,9 @@ final class ListOps implements TypeOps<ListValue> {
     @Override
     public void writeRdb(ListValue list, RdbDialect dialect, RdbEncoder out) {
         out.length(list.nodeCount());
-        for (Listpack node : list.nodes()) {
+        for (ListNode node = list.head(); node != null; node = node.next) {
             out.length(RdbType.CONTAINER_PACKED);
-            out.listpack(node);
+            out.listpack(node.readable());
         }
     }
 

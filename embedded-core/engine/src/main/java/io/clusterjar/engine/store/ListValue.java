@@ -1,8 +1,6 @@
 package io.clusterjar.engine.store;
 
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -96,28 +94,6 @@ public final class ListValue extends Value {
 
     public long size() {
         return size;
-    }
-
-    /** Returns the listpacks in order, for reading. There is exactly one in the {@code listpack} encoding. */
-    public Iterable<Listpack> nodes() {
-        return () -> new Iterator<>() {
-            private @Nullable ListNode node = head;
-
-            @Override
-            public boolean hasNext() {
-                return node != null;
-            }
-
-            @Override
-            public Listpack next() {
-                ListNode current = node;
-                if (current == null) {
-                    throw new NoSuchElementException();
-                }
-                node = current.next;
-                return current.readable();
-            }
-        };
     }
 
     ListNode head() {

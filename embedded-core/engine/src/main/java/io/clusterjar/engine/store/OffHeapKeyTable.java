@@ -144,8 +144,8 @@ final class OffHeapKeyTable extends KeyTable {
     }
 
     @Override
-    int add(byte[] buffer, int offset, int length, Value given) {
-        int position = super.add(buffer, offset, length, given);
+    int add(byte[] buffer, int offset, int length, Value given, boolean complete) {
+        int position = super.add(buffer, offset, length, given, complete);
         inlineBytes += offloadableBytes(position);
         return position;
     }

@@ -7,6 +7,9 @@ public interface RdbEncoder {
 
     void longLe(long value);
 
+    /** Writes one byte. */
+    void raw(int value);
+
     /** Writes bytes without a length. */
     void raw(byte[] bytes, int offset, int count);
 

@@ -30,7 +30,10 @@ final class StreamOps implements TypeOps<StreamValue> {
     public void writeRdb(StreamValue stream, RdbDialect dialect, RdbEncoder out) {
         out.length(stream.nodeCount());
         for (int i = 0; i < stream.nodeCount(); i++) {
-            out.string(stream.nodeId(i).toBytes());
+            StreamId id = stream.nodeId(i);
+            out.length(2 * Long.BYTES); // a string that is too short for compression, and too long for an integer
+            out.longLe(Long.reverseBytes(id.ms()));
+            out.longLe(Long.reverseBytes(id.seq()));
             out.listpack(stream.nodePack(i));
         }
         out.length(stream.nodeCount() == 0 ? 0 : stream.length()); // a wrong length from an RDB outlives the entries
@@ -38,10 +41,12 @@ final class StreamOps implements TypeOps<StreamValue> {
         writeId(out, stream.firstId());
         writeId(out, stream.maxDeletedId());
         out.length(stream.entriesAdded());
-        out.length(stream.groups().size());
-        for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
-            out.string(entry.getKey());
-            writeGroup(out, entry.getValue(), dialect);
+        out.length(stream.groupCount());
+        if (stream.groupCount() > 0) {
+            for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
+                out.string(entry.getKey());
+                writeGroup(out, entry.getValue(), dialect);
+            }
         }
         if (dialect.hasStreamProducers()) {
             stream.producers().writeRdb(out);

@@ -360,6 +360,10 @@ public final class StreamValue extends Value {
         return before - length;
     }
 
+    int groupCount() {
+        return groups.size();
+    }
+
     /** Returns an unmodifiable map of the groups, sorted by name. */
     public NavigableMap<byte[], StreamGroup> groups() {
         return Collections.unmodifiableNavigableMap(groups);

@@ -6,7 +6,9 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +43,7 @@ class ListValueTest {
         for (boolean atHead : new boolean[] {true, false}) {
             push(list, false, "x".repeat(9000));
             push(list, false, "y".repeat(9000));
-            assertThat(list.nodes()).hasSize(2);
+            assertThat(nodes(list)).hasSize(2);
             assertThat(list.pop(atHead)).hasSize(9000);
             assertThat(list.pop(atHead)).hasSize(9000);
             assertThat(list.pop(atHead)).isNull();
@@ -91,7 +93,7 @@ class ListValueTest {
             model.set(index < 0 ? index + 100 : index, Bytes.text(large));
             assertThat(elements(list)).isEqualTo(model);
         }
-        assertThat(list.nodes()).allMatch(node -> node.lengthBytes() <= 10_000);
+        assertThat(nodes(list)).allMatch(node -> node.lengthBytes() <= 10_000);
         assertThat(list.set(100, large, 0, large.length, 10_000)).isFalse();
     }
 
@@ -104,7 +106,7 @@ class ListValueTest {
         }
         list.cursor(1, false).insert(true, Bytes.latin1("x"), 0, 1);
         assertThat(elements(list)).containsExactly("a", "b", "x", "c", "d", "e", "f");
-        assertThat(list.nodes()).allMatch(node -> node.count() <= 3);
+        assertThat(nodes(list)).allMatch(node -> node.count() <= 3);
     }
 
     /** Unlinks the head node, so that a traversal from the head would fail. */
@@ -127,7 +129,7 @@ class ListValueTest {
             list.beforeGrow(2, 1, 3);
             list.push(i % 2 == 0, Bytes.decimal(i), 0, Bytes.decimal(i).length);
         }
-        ListValue again = ListValue.of(list.copy().nodes(), 3);
+        ListValue again = ListValue.of(nodes(list.copy()), 3);
         assertThat(elements(again)).isEqualTo(elements(list));
         assertThat(again.encoding()).isEqualTo("quicklist");
     }
@@ -166,7 +168,7 @@ class ListValueTest {
             change(random, list, model, limit);
             if (i % 20 == 0) {
                 assertThat(elements(list)).as("seed=%d step=%d", seed, i).isEqualTo(model);
-                assertThat(list.nodes()).as("seed=%d step=%d", seed, i).noneMatch(n -> n.isEmpty() && list.size() > 0);
+                assertThat(nodes(list)).as("seed=%d step=%d", seed, i).noneMatch(n -> n.isEmpty() && list.size() > 0);
             }
             assertThat(list.size()).isEqualTo(model.size());
         }
@@ -228,5 +230,11 @@ class ListValueTest {
             }
         }
         model.removeIf(element::equals);
+    }
+
+    private static List<Listpack> nodes(ListValue list) {
+        return Stream.iterate(list.head(), Objects::nonNull, node -> node.next)
+                .map(ListNode::readable)
+                .toList();
     }
 }

@@ -134,7 +134,7 @@ public final class RdbLoader implements RdbVisitor {
             }
             db.remove(key);
         }
-        KeyEntry entry = db.add(key, 0, key.length, value);
+        KeyEntry entry = db.load(key, value);
         if (expireAtMs != KeyEntry.NEVER) {
             db.setExpire(entry, expireAtMs);
         }

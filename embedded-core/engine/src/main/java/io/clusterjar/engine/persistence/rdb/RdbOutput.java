@@ -60,7 +60,8 @@ public final class RdbOutput implements RdbEncoder {
         ops.writeRdb(value, dialect, this);
     }
 
-    void raw(int value) {
+    @Override
+    public void raw(int value) {
         reserve(1);
         buffer[length++] = (byte) value;
     }

@@ -144,7 +144,8 @@ public final class RdbValueReader {
     }
 
     private @Nullable Value list(List<Listpack> packs) {
-        List<Listpack> nodes = packs.stream().filter(pack -> !pack.isEmpty()).toList();
+        List<Listpack> nodes = new ArrayList<>(packs);
+        nodes.removeIf(Listpack::isEmpty);
         return nodes.isEmpty() ? null : ListValue.of(nodes, limits.listMaxListpackSize());
     }
 

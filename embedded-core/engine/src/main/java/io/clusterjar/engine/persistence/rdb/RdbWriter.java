@@ -120,7 +120,8 @@ public final class RdbWriter implements KeyspaceWriter {
             out.raw(RdbFormat.OPCODE_FREQ);
             out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
-        if (!(ownDialect && entry.isStoredInParts() && copyIfHeapIsShort(entry))) {
+        if (!entry.writeIfInline(dialect, out)
+                && !(ownDialect && entry.isStoredInParts() && copyIfHeapIsShort(entry))) {
             Value value = entry.value();
             if (refusesLoss) {
                 requireStorable(entry.key(), value);
