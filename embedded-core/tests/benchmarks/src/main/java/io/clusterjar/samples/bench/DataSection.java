@@ -20,6 +20,7 @@ import redis.clients.jedis.params.MigrateParams;
 /** Measures snapshots, the AOF, full synchronisation, migration and eviction, beside Redis and Valkey. */
 final class DataSection {
     private static final String EMBEDDED = "clusterjar";
+    private static final int MAX_ROUNDS = 3;
     private static final int MIGRATION_BATCH = 100;
     private static final int PIPELINE = 200;
     private static final long POLL_NS = 2_000_000;
@@ -27,40 +28,65 @@ final class DataSection {
     private static final String CACHED_VALUE = "x".repeat(100);
 
     private final int keys;
-    private final Map<String, List<String>> rows = new LinkedHashMap<>();
+    private final int rounds;
+
+    /** The times of each server, by the title of their row. */
+    private final Map<String, Map<String, Samples>> times = new LinkedHashMap<>();
 
     DataSection(Sizes sizes) {
         keys = sizes.keys();
+        rounds = Math.min(MAX_ROUNDS, sizes.rounds());
     }
 
     void write(Report report) throws IOException, InterruptedException {
         report.heading("Large data sets");
-        report.method(
-                """
-                One run on a new standalone process with %s keys: half of them strings, the others small hashes,
-                lists, sets, sorted sets and streams. The cache has room for %s of %s keys, and four in five requests
+        report.method("""
+                New standalone processes with %s keys: half of them strings, the others small hashes,
+                lists, sets, sorted sets and streams. The times are the medians of %d turns, except for `MIGRATE`.
+                During `BGSAVE`, one client alternates `SET` and `INFO`. The cache has room for %s of %s keys, and four in five requests
                 go to a fifth of the keys.
-                """.formatted(Report.count(keys), Report.count(cacheCapacity()), Report.count(3 * cacheCapacity())));
+                """.formatted(
+                        Report.count(keys), rounds, Report.count(cacheCapacity()), Report.count(3 * cacheCapacity())));
         BulkLoad data = new BulkLoad(keys, DataSection::creation);
-        for (String binary : ChildJvms.concat(List.of(EMBEDDED), Servers.installedPeers(report))) {
-            add("Measurement", binary.equals(EMBEDDED) ? EMBEDDED : Servers.nameOf(binary));
-            try (RedisProcesses servers = new RedisProcesses()) {
-                int port = start(servers, binary);
-                int otherPort = start(servers, binary);
-                servers.awaitPongs();
-                data.sendTo(port);
-                try (Jedis server = RedisProcesses.connect(port);
-                        Jedis other = RedisProcesses.connect(otherPort)) {
-                    persistence(server);
-                    fullSync(server, port, other);
-                    migration(server, other, otherPort);
-                }
-            }
-            for (String policy : List.of("allkeys-lru", "allkeys-lfu")) {
-                add("Cache hits with `" + policy + "`", Report.format("%.1f%%", 100 * hitRate(binary, policy)));
+        List<String> binaries = ChildJvms.concat(List.of(EMBEDDED), Servers.installedPeers(report));
+        for (int round = 0; round < rounds; round++) {
+            for (String binary : binaries) {
+                measure(binary, data, round == 0);
             }
         }
-        report.table(List.copyOf(rows.values()));
+        List<String> header = new ArrayList<>(List.of("Measurement"));
+        for (String binary : binaries) {
+            header.add(binary.equals(EMBEDDED) ? EMBEDDED : Servers.nameOf(binary));
+        }
+        List<List<String>> rows = new ArrayList<>(List.of(header));
+        times.forEach((title, servers) -> rows.add(ChildJvms.concat(
+                List.of(title),
+                servers.values().stream().map(it -> Report.time(it.median())).toList())));
+        for (String policy : List.of("allkeys-lru", "allkeys-lfu")) {
+            List<String> row = new ArrayList<>(List.of("Cache hits with `" + policy + "`"));
+            for (String binary : binaries) {
+                row.add(Report.format("%.1f%%", 100 * hitRate(binary, policy)));
+            }
+            rows.add(row);
+        }
+        report.table(rows);
+    }
+
+    private void measure(String binary, BulkLoad data, boolean migrates) throws IOException, InterruptedException {
+        try (RedisProcesses servers = new RedisProcesses()) {
+            int port = start(servers, binary);
+            int otherPort = start(servers, binary);
+            servers.awaitPongs();
+            data.sendTo(port);
+            try (Jedis server = RedisProcesses.connect(port);
+                    Jedis other = RedisProcesses.connect(otherPort)) {
+                persistence(binary, server);
+                fullSync(binary, server, port, other);
+                if (migrates) {
+                    migration(binary, server, other, otherPort);
+                }
+            }
+        }
     }
 
     private static int start(RedisProcesses servers, String binary) throws IOException, InterruptedException {
@@ -82,25 +108,28 @@ final class DataSection {
         };
     }
 
-    private void persistence(Jedis server) {
+    private void persistence(String binary, Jedis server) {
         Samples latencies = new Samples();
-        time("`BGSAVE`", () -> {
+        time(binary, "`BGSAVE`", () -> {
             server.bgsave();
             await(() -> {
                 long startNs = System.nanoTime();
                 server.set("key:5", "another");
                 latencies.addTimeSince(startNs);
-                return server.info("persistence").contains("rdb_bgsave_in_progress:0");
+                startNs = System.nanoTime();
+                String info = server.info("persistence");
+                latencies.addTimeSince(startNs);
+                return info.contains("rdb_bgsave_in_progress:0");
             });
         });
-        add("Slowest `SET` during it", Report.time(latencies.max()));
-        time("Loading the RDB file", () -> debug(server, "RELOAD", "NOSAVE"));
+        samples(binary, "Slowest request during it").add(latencies.max());
+        time(binary, "Loading the RDB file", () -> debug(server, "RELOAD", "NOSAVE"));
         server.configSet("aof-use-rdb-preamble", "no");
-        time("Rewriting the AOF, without an RDB preamble", () -> {
+        time(binary, "Rewriting the AOF, without an RDB preamble", () -> {
             server.configSet("appendonly", "yes");
             awaitAofRewrite(server);
         });
-        time("Loading that AOF", () -> debug(server, "LOADAOF"));
+        time(binary, "Loading that AOF", () -> debug(server, "LOADAOF"));
         server.configSet("appendonly", "no");
         requireAllKeys(server);
     }
@@ -116,9 +145,9 @@ final class DataSection {
         server.sendCommand(() -> "DEBUG".getBytes(StandardCharsets.US_ASCII), args);
     }
 
-    private void fullSync(Jedis master, int port, Jedis replica) {
+    private void fullSync(String binary, Jedis master, int port, Jedis replica) {
         master.configSet("repl-diskless-sync-delay", "0"); // the default waits five seconds for more replicas
-        time("Full synchronisation of a replica", () -> {
+        time(binary, "Full synchronisation of a replica", () -> {
             replica.replicaof("127.0.0.1", port);
             await(() -> replica.info("replication").contains("master_link_status:up"));
         });
@@ -127,8 +156,8 @@ final class DataSection {
         replica.flushAll();
     }
 
-    private void migration(Jedis source, Jedis target, int targetPort) {
-        time("`MIGRATE`, " + MIGRATION_BATCH + " keys per command", () -> {
+    private void migration(String binary, Jedis source, Jedis target, int targetPort) {
+        time(binary, "`MIGRATE`, " + MIGRATION_BATCH + " keys per command", () -> {
             for (int first = 0; first < keys; first += MIGRATION_BATCH) {
                 String[] batch = IntStream.range(first, first + MIGRATION_BATCH)
                         .mapToObj(number -> "key:" + number)
@@ -206,13 +235,13 @@ final class DataSection {
         }
     }
 
-    private void time(String title, Runnable operation) {
+    private void time(String binary, String title, Runnable operation) {
         long startNs = System.nanoTime();
         operation.run();
-        add(title, Report.time((System.nanoTime() - startNs) / 1e6));
+        samples(binary, title).addTimeSince(startNs);
     }
 
-    private void add(String title, String cell) {
-        rows.computeIfAbsent(title, first -> new ArrayList<>(List.of(first))).add(cell);
+    private Samples samples(String binary, String title) {
+        return times.computeIfAbsent(title, _ -> new LinkedHashMap<>()).computeIfAbsent(binary, _ -> new Samples());
     }
 }
