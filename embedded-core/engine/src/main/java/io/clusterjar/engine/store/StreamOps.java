@@ -41,9 +41,9 @@ final class StreamOps implements TypeOps<StreamValue> {
         writeId(out, stream.firstId());
         writeId(out, stream.maxDeletedId());
         out.length(stream.entriesAdded());
-        out.length(stream.groupCount());
-        if (stream.groupCount() > 0) {
-            for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
+        out.length(stream.groups.size());
+        if (!stream.groups.isEmpty()) { // the iterator would be garbage for each small stream
+            for (Map.Entry<byte[], StreamGroup> entry : stream.groups.entrySet()) {
                 out.string(entry.getKey());
                 writeGroup(out, entry.getValue(), dialect);
             }

@@ -22,7 +22,7 @@ public final class StreamValue extends Value {
     private static final int DELIVERY_BYTES = 136;
 
     private final StreamNodes nodes = new StreamNodes();
-    private final TreeMap<byte[], StreamGroup> groups = new TreeMap<>(Bytes::compare);
+    final TreeMap<byte[], StreamGroup> groups = new TreeMap<>(Bytes::compare);
     /** Pending entries in all groups. */
     private long pending;
     /** The memory that Redis would use for all groups. */
@@ -358,10 +358,6 @@ public final class StreamValue extends Value {
             updateFirstId();
         }
         return before - length;
-    }
-
-    int groupCount() {
-        return groups.size();
     }
 
     /** Returns an unmodifiable map of the groups, sorted by name. */
